@@ -36,6 +36,12 @@ struct SelfAgreementTests {
     var untold = broken
     (untold.timelineOutsideIncidents, untold.incidents) = (broken.incidents.flatMap(\.timeline), [])
     #expect(untold.contradictions.contains("no incident, but pg2 starts timeline 3"))
+    var open = broken
+    open.incidents[0].impact.writeOutage?.to = nil
+    #expect(open.contradictions.contains("degraded, but an outage is open"))
+    var shortened = broken
+    shortened.incidents[0].impact.writeOutage?.to = broken.incidents[0].startedAt + 10
+    #expect(shortened.contradictions.contains("writes work again without a primary"))
   }
 
   private func expectAgreement(in logs: [SavedLog]) throws {
@@ -47,7 +53,9 @@ struct SelfAgreementTests {
 }
 
 extension Report {
-  var contradictions: [String] { harmBesideAllClear + repairsOfWellMembers + untoldLandmarks + differencesOfFormats }
+  var contradictions: [String] {
+    harmBesideAllClear + repairsOfWellMembers + untoldLandmarks + untoldOutages + writesInBreaks + differencesOfFormats
+  }
 
   private static let replacements: [RemedyCode] = [
     .reinitMember, .rewindMember, .rebuildDataDirectory, .restoreFromBackup, .fenceOldPrimary,
@@ -94,6 +102,33 @@ extension Report {
       marks += ["selected new timeline ID", "new target timeline is"]
     }
     return rows.filter { marks.contains(where: $0.evidence.text.contains) }.map { "no incident, but \($0.summary)" }
+  }
+
+  /// An outage without an end is the status, unless the lines that would have shown that end are missing.
+  private var untoldOutages: [String] {
+    let open = incidents.filter { $0.impact.writeOutages.contains { $0.to == nil } }
+    guard verdict.status != .outage, let incident = open.last else { return [] }
+    let lacksLog =
+      (findings + incident.findings).contains { $0.code == .missingSource } || cluster.members.count < 2
+      || cluster.members.allSatisfy { $0.stateAtEnd == .unknown }
+    let lacksEndOfPromotion = incident.milestones.leaderElectedAt != nil && incident.milestones.writableAt == nil
+    let isExcused = verdict.status == .unknown && (lacksLog || lacksEndOfPromotion)
+    return isExcused ? [] : ["\(verdict.status.rawValue), but an outage is open"]
+  }
+
+  /// No client writes between the shutdown or exit of the old primary and the election of the new one.
+  private var writesInBreaks: [String] {
+    incidents.filter { $0.kind == .failover && $0.interimLeaders == nil }.flatMap { incident -> [String] in
+      guard let elected = incident.timeline.first(where: { $0.kind == EventKind.leaderAcquired.rawValue })?.at else {
+        return []
+      }
+      let own = incident.timeline.filter { $0.member != nil && $0.member == incident.oldPrimary && $0.at < elected }
+      guard let stop = own.last, [.runtimeExited, .serverShutDown].contains(EventKind(rawValue: stop.kind)) else {
+        return []
+      }
+      return incident.impact.writeOutages.filter { $0.observedBy == .client && $0.maximum != nil }.compactMap(\.to)
+        .filter { $0 > stop.at + 2 && $0 < elected - 2 }.map { _ in "writes work again without a primary" }
+    }
   }
 
   private var differencesOfFormats: [String] {

@@ -23,6 +23,7 @@ struct ScreenTests {
   static let sizes = [ScreenSize(columns: 80, rows: 24), ScreenSize(columns: 120, rows: 40)]
 
   private static let comeback = """
+    monitor exited with code 0
     pg1        | 2025-08-10 21:58:18,000 INFO: No PostgreSQL configuration items changed, nothing to reload.
     pg1        | 2025-08-10 21:58:19.100 UTC [40] LOG:  database system is ready to accept read-only connections
     pg1        | 2025-08-10 21:58:20.000 UTC [50] LOG:  started streaming WAL from primary at 0/4000000 on timeline 3

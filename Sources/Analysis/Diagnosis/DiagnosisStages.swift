@@ -111,7 +111,7 @@ struct DiagnosisStages {
       )
       grounds.reservations = reservations.all
       if !grounds.reservations.isEmpty {
-        (grounds.pastQuestions, grounds.clientQuestions) = (reservations.past, reservations.ofClients)
+        (grounds.pastQuestions, grounds.failingClient) = (reservations.past, reservations.failingClient)
       }
     }
     grounds.risks = risks.filter { $0.isIncident && $0.end == nil && present?.isOver($0) == nil }.map(\.reservation)

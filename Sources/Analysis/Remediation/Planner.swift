@@ -8,6 +8,7 @@ package import Model
 package struct Planner {
   private let lines: NotableLines
   private let advice: Advice
+  private let isClientFailing: Bool
   /// Those that are not over, and the last one.
   private let incidents: [IncidentOutlook]
 
@@ -20,6 +21,7 @@ package struct Planner {
     lines: NotableLines
   ) {
     let end = log.grounds.end
+    isClientFailing = log.grounds.failingClient != nil
     let left = earlier.filter { $0.incident.status != .resolved }.map { open in
       var outlook = IncidentOutlook(open)
       if end?.isAtWork == true { outlook.status = .degraded }
@@ -53,7 +55,12 @@ package struct Planner {
     let further = lasting.map(\.step).filter { !plan.contains($0) }
     plan.insert(contentsOf: further, at: plan.lastIndex { $0.urgency == .now }.map { $0 + 1 } ?? 0)
     let needed = plan.filter { !optional.contains($0) }
-    let look = InspectCluster.closingLook(after: needed, isTroubleOpen: report.isTroubleOpen, in: advice)
+    var look = InspectCluster.closingLook(
+      after: needed,
+      isTroubleOpen: report.isTroubleOpen || isClientFailing,
+      in: advice
+    )
+    if isClientFailing { look?.urgency = .now }
     if let look = look.flatMap(advice.guarded) { plan.append(advice.written(look)) }
 
     let alternatives = all.filter { other in

@@ -6,6 +6,8 @@ package struct EndState: Sendable {
   package enum Doubt: Sendable {
     /// A clause on what keeps clients from a primary that may run.
     case obstacle(String)
+    /// A clause on a client that may hang, or may have been stopped.
+    case overdueClient(String)
     /// A clause on a primary that is not heard.
     case silence(String)
     /// A clause on what the primary was doing, or where to look.
@@ -29,8 +31,6 @@ package struct EndState: Sendable {
   package var doubt: Doubt?
   package var members: [MemberEnd] = []
   package var isLockFree = false
-  /// Whether the log ends in the first seconds of the whole stack.
-  package var isStarting = false
   /// Whether the last table of the members, which no later line outdates, has no leader.
   package var isLeaderUnlisted = false
   /// What the leader has been busy with for some time, as a clause.
@@ -45,6 +45,14 @@ package struct EndState: Sendable {
   }
 
   package var doWritesWork: Bool { writes?.current == .work }
+
+  /// What keeps clients from a primary that may run, as a clause.
+  var obstacle: String? {
+    switch doubt {
+    case .obstacle(let clause), .overdueClient(let clause): clause
+    default: nil
+    }
+  }
 
   /// Whether the cluster does what it is there for.
   package var isAtWork: Bool { if case .standby(true, _) = kind { true } else { doWritesWork } }
@@ -84,12 +92,18 @@ package struct EndState: Sendable {
       return finding(.atRisk, agent) { "\(agentName) on \(name) was killed at \($0), and no line shows it back" }
     }
     if let agent = member.agent, agent.value == .silent {
-      return finding(.openQuestion, agent) { "\(agentName) on \(name) has logged nothing since \($0)" }
+      // The plan starts a standby that is taken for lost, so the status counts it as missing, too.
+      let isLostStandby = member.isAgentGone && member.part != .leader
+      return finding(isLostStandby ? .atRisk : .openQuestion, agent) {
+        "\(agentName) on \(name) has logged nothing since \($0)"
+      }
     }
     guard !member.state.isFine, member.state != .unknown || member.isAgentGone, let server = member.server else {
       return nil
     }
-    return finding(.openQuestion, server) { _ in "no line shows that \(name) is back" }
+    return finding(member.condition == .down ? .atRisk : .openQuestion, server) { _ in
+      "no line shows that \(name) is back"
+    }
   }
 }
 

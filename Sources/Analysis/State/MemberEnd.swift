@@ -64,6 +64,8 @@ package struct MemberEnd: Sendable {
   package var isNamed = true
   /// Whether its own log is there.
   package var isHeard = false
+  /// When `pg_isready` last found its server running, if that is all that is heard of its Patroni.
+  package var probedAt: Instant?
   /// Whether a rewind or a reinit has begun since its last trouble.
   package var isInRepair = false
 

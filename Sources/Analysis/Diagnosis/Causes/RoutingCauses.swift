@@ -56,6 +56,9 @@ extension RootCauseReader {
     let isBack =
       restarts.contains { $0.window.to != nil } || facts.proxies.starts.last?.index ?? -1 > exit?.index ?? .max
     cause.support(0.85, by: (restarts.first?.evidence ?? []).filter { $0 != exit } + [exit]) {
+      if restarts.first?.evidence.first?.reason == .noListener {
+        return "The proxy could not start a listener, and exited."
+      }
       if isBack, exit?[.code] != "137" { return "The proxy was restarted." }
       return "The proxy \(exit?.ending ?? "stopped")\(isBack ? " and was started again" : "")."
     }

@@ -61,7 +61,8 @@ extension CorrelatedLog {
       let lastRound = leader.flatMap { observations.agents[$0]?.lastRound()?.at }
       return Concern("Writes may not work: \(clause).", member: leader, since: lastRound, isSilence: true)
     case .obstacle, .unfinished, .listedDown: return Concern(title)
-    case .aside, .missingLog, nil: return end.writes?.current == .fail ? Concern(title, since: end.writes?.since) : nil
+    case .overdueClient, .aside, .missingLog, nil:
+      return end.writes?.current == .fail ? Concern(title, since: end.writes?.since) : nil
     }
   }
 }

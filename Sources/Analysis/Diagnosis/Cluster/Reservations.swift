@@ -38,7 +38,7 @@ struct Reservations {
   var all: [Finding] {
     // No answer shows these.
     guard end.present == nil else {
-      return [lostSynchrony, recreation, failingDisk, crashLoop, lockedOutRole, clientErrors].compactMap(\.self)
+      return [lostSynchrony, recreation, failingDisk, crashLoop, lockedOutRole, failingClient].compactMap(\.self)
     }
     guard end.isAtWork else { return (incidents.isEmpty ? listed : []) + [undatedFailover].compactMap(\.self) }
     let present = [
@@ -47,8 +47,7 @@ struct Reservations {
       unmanagedLeader, weakDCS, lostSynchrony,
       finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
       recreation, failingDisk, crashLoop, refusedReplication ?? lockedOutRole,
-      failingContact, clientErrors,
-      untimedClientErrors, undatedFailover,
+      failingContact, failingClient ?? pastClientErrors, undatedFailover,
     ].compactMap(\.self)
     // Past trouble matters only if no incident tells it.
     return incidents.isEmpty ? listed + present + unexplained : present
@@ -60,7 +59,7 @@ struct Reservations {
 
   /// Those that ask about trouble which has ended.
   var past: [Finding] {
-    (unexplained + [clientErrors, undatedFailover].compactMap(\.self)).filter { finding in
+    (unexplained + [pastClientErrors, undatedFailover].compactMap(\.self)).filter { finding in
       finding.evidence.last?.at.map { observations.lastAt > $0 + Horizon.series } ?? true
     }
   }
@@ -112,32 +111,39 @@ struct Reservations {
 
   // MARK: - The way of clients
 
-  var ofClients: [Finding] { [clientErrors, untimedClientErrors].compactMap(\.self) }
-
-  private var clientErrors: Finding? {
-    let open = writes.unexplained.last { run in
-      guard end.present == nil else { return observations.goesOn(run) }
-      return run.last.map { last in
-        !incidents.contains { $0.window.widened(bySeconds: ProxyTime.checks).contains(last.at) }
-      }
-        == true || observations.goesOn(run)
-        || run.last == writes.outages.last?.client?.failures.last
+  /// A client whose failures prove no outage, and reach the end of the log.
+  var failingClient: Finding? {
+    let lasting = writes.unexplained.last { end.present == nil ? writes.isUnended($0) : observations.goesOn($0) }
+    guard var question = lasting.flatMap(question(about:)) else {
+      guard end.present == nil, let line = observations.untimedClientFailure else { return nil }
+      return Finding(
+        .openQuestion,
+        by: [line],
+        "the log of the client \(line.source) ends in failures, and does not say when"
+      )
     }
-    guard let open, let first = open.first, let last = open.last else { return nil }
-    let when = first.at == last.at ? "at" : "from \(first.at.timeOfDay) to"
-    let clause =
-      "the client \(observations.name(of: last.source)) failed \(when) \(last.at.timeOfDay), and no line of the cluster "
-      + "explains all of that"
-    var question = finding(.openQuestion, by: last, clause)
     // The first screen shows warnings even if its title is about something else.
-    if observations.goesOn(open) { question?.severity = .warning }
+    question.severity = .warning
     return question
   }
 
-  private var untimedClientErrors: Finding? {
-    observations.untimedClientFailure.map {
-      Finding(.openQuestion, by: [$0], "the log of the client \($0.source) ends in failures, and does not say when")
-    }
+  /// Earlier failures of a client that lie in no incident.
+  private var pastClientErrors: Finding? {
+    writes.unexplained.last { run in
+      guard let last = run.last, !writes.isUnended(run) else { return false }
+      return !incidents.contains { $0.window.widened(bySeconds: ProxyTime.checks).contains(last.at) }
+        || last == writes.outages.last?.client?.failures.last
+    }.flatMap(question(about:))
+  }
+
+  private func question(about failures: [Occurrence]) -> Finding? {
+    guard let first = failures.first, let last = failures.last else { return nil }
+    let until = observations.goesOn(failures) ? "the end of the log" : last.at.timeOfDay
+    let when = first.at == last.at ? "at" : "from \(first.at.timeOfDay) to"
+    let clause =
+      "the client \(observations.name(of: last.source)) failed \(when) \(until), and no line of the cluster "
+      + "explains all of that"
+    return finding(.openQuestion, by: last, clause)
   }
 
   private var undatedFailover: Finding? {
@@ -219,7 +225,7 @@ struct Reservations {
       let cut = observations.store.unreachable.first(where: { $0.window.to == nil && names.contains($0.member) })
     else { return nil }
     return finding(
-      .openQuestion,
+      .atRisk,
       by: cut.by,
       "the requests of \(listText(names.sorted())) to the DCS have failed since \(cut.window.from.timeOfDay)"
     )

@@ -34,6 +34,8 @@ struct Segmentation {
   }
 
   /// Gives each outage to one incident: that of its lost primary, its client's failures, another link, or its time.
+  ///
+  /// An outage that is left over opens an incident.
   private func withOutages(_ drafts: [IncidentDraft]) -> [IncidentDraft] {
     var byNumber: [Int?: Int] = [:]
     var byClient: [Occurrence?: Int] = [:]
@@ -50,10 +52,18 @@ struct Segmentation {
       let owners = broken.compactMap { byNumber[$0.disturbance] }
       let owner =
         (broken.first?.link == .server ? owners.first : client) ?? owners.first
-        ?? drafts.lastIndex { $0.trouble.overlaps(outage.window) && (outage.client == nil || !$0.isReplicaOnly) }
-      if let owner { drafts[owner].outages.append(outage) }
+        ?? drafts.lastIndex {
+          $0.trouble.overlaps(outage.window) && (!$0.isReplicaOnly || outage.client == nil && outage.landmark == nil)
+        }
+      if let owner {
+        drafts[owner].outages.append(outage)
+        if outage.window.to == nil, outage.landmark != nil { drafts[owner].serviceEnd = nil }
+      } else if let landmark = outage.landmark {
+        drafts.append(IncidentDraft(landmark, serviceEnd: outage.window.to))
+        drafts[drafts.count - 1].outages = [outage]
+      }
     }
-    return drafts
+    return drafts.sorted { $0.start < $1.start }
   }
 
   /// Adds a problem to the incident at an index, or begins a new one with it.
@@ -79,10 +89,10 @@ struct Segmentation {
         guard let end = drafts[index].serviceEnd else { return false }
         let hasNewLeader = !observations.leadership.terms.after(end + Slack.report).upTo(symptom.start).isEmpty
         if hasNewLeader { return false }
-        // A proxy or a pooler that has started and serves clients does not explain their next outage.
-        let triggers = drafts[index].disturbances.filter { $0.isTrigger && !$0.isReplicas }
-        let isOfEntrance = !triggers.isEmpty && triggers.allSatisfy { [.poolerDown, .proxyRestart].contains($0.kind) }
-        if isOfEntrance, symptom.start > end + Horizon.calm { return false }
+        // Once clients are served again, a fault that is over explains their single errors, but no further outage.
+        let hasCause = drafts[index].disturbances.contains { $0.isTrigger && !$0.isReplicas }
+        let isOutage = symptom.window.seconds ?? .infinity >= Horizon.delay
+        if hasCause, isOutage, symptom.start > end + Horizon.calm { return false }
         // Trouble that lasts longer than both the quiet period and the incident is no after-effect.
         let isEcho =
           symptom.window.seconds.map { $0 <= max(quietPeriod, end.seconds(since: drafts[index].start)) }
@@ -170,7 +180,13 @@ struct Segmentation {
   }
 
   private func isRepetition(_ disturbance: Disturbance, of draft: IncidentDraft) -> Bool {
-    disturbance.change == nil
+    // A demotion for want of the DCS interrupts the primary, too, but only a new loss of the DCS repeats that.
+    if let demotion = draft.all(.leaderWithoutStore).last?.evidence.last, disturbance.kind == .primaryInterruption,
+      disturbance.start > demotion.at + Slack.report
+    {
+      return false
+    }
+    return disturbance.change == nil
       && draft.disturbances.contains { $0.kind == disturbance.kind && $0.member == disturbance.member }
   }
 

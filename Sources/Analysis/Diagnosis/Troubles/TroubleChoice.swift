@@ -102,7 +102,10 @@ package struct TroubleChoice {
     guard let best, isPaste || !isExplained || !hasCure else {
       // Other incidents have a timeline, which tells their lines.
       let isOfOneNode = [.replicaOutage, .bootstrapFailure].contains(incident.kind)
-      return open.first { isOfOneNode && $0.isBreaking && $0.isCause && !$0.isOfUpstream }
+      let isOfProxy = incident.rootCause.code == .proxyRestart
+      return open.first {
+        (isOfOneNode || isOfProxy && $0.component.role == .proxy) && $0.isBreaking && $0.isCause && !$0.isOfUpstream
+      }
     }
     if isPaste, best.isError { return best }
     // An old warning that breaks nothing does not explain an outage.

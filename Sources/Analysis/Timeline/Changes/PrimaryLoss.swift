@@ -82,7 +82,7 @@ extension Observations {
     let since = max(seen, clients.writesSucceeded.last?.at ?? seen, term.from + timing.lateRound)
     let attempts = episode(.unreachableUpstream, in: Window(from: since, to: nil))
     let refused = attempts?.because(.refused, .other, .dns, .noRoute)?.members ?? []
-    let isClientFailing = clients.writesFailed.last.map { $0.at > since } == true
+    let isClientFailing = clients.writesFailed.last.map { $0.at > since } == true || overdueClient != nil
     let hasLostStreams =
       (refused.count > 1 || isClientFailing)
       && refused.contains {

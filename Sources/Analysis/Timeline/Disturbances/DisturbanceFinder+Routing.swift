@@ -111,7 +111,7 @@ extension DisturbanceFinder {
   func lostEntrances() -> [Disturbance] {
     [ComponentRole.pooler, .proxy].compactMap { program in
       guard let end = observations.lostEntrance(program),
-        hurtsClients(from: end.at, to: observations.lastAt) ?? (end == observations.endOfOnlyProxy)
+        hurtsClients(from: end.at, to: observations.lastAt) ?? observations.isOnly(program, endedBy: end)
       else { return nil }
       return Disturbance(program == .proxy ? .proxyRestart : .poolerDown, in: Window(from: end.at, to: nil), by: [end])
     }

@@ -155,9 +155,9 @@ struct DisturbanceFinder {
     let age = observations.lastAt.seconds(since: end)
     let isRefusal = found.kind == .poolerFailing || found.kind == .poolExhausted
     guard isRefusal else {
-      return age < Self.lull && found.evidence.count > 2 || age < Slack.step && observations.lastWrites?.state != .work
+      return age < Self.lull && found.evidence.count > 2 || age < Slack.step && observations.signOfWrites == nil
     }
-    return (age < Slack.step || observations.goesOn(found.evidence)) && observations.lastWrites?.state != .work
+    return (age < Slack.step || observations.goesOn(found.evidence)) && observations.signOfWrites == nil
   }
 
   /// Failed operations of clients; a mere pause counts only as a part of another problem.

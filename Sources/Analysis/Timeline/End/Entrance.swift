@@ -61,20 +61,11 @@ extension Observations {
       ?? lost(lastExits) { entrance(endedBy: $0) == program }
   }
 
-  /// The end of the only proxy of a Compose project, if the members went on and the proxy would have logged a new start.
-  ///
-  /// Compose prints an exit when it happens, but the place of the proxy's own untimed lines may say nothing.
-  var endOfOnlyProxy: Occurrence? {
-    guard let end = lostEntrance(.proxy), end.hasTime || end.kind == .runtimeExited && coverage.hasTime(end),
-      occurrences.contains(.agentHeartbeat, in: Window(from: end.latest + Slack.step, to: nil))
-    else { return nil }
-    let lines = occurrences.of(.proxyStarting, .proxyServerUp, .proxyServerDown, .proxySessionEnded)
-    let logs = Set(lines.map(\.source)).union(proxies.untimed.lastStarts.keys)
-    guard logs.count == 1, let proxy = proxies.starts.first?.source,
-      [.compose, .composeTimestamps].contains(sources[proxy]?.framing)
-    else { return nil }
-    let isItsEnd = end.source == proxy || end[.name]?.isContainer(ofSource: name(of: proxy)) == true
-    return isItsEnd ? end : nil
+  /// Whether a proxy or a pooler that ended is the only one of its Compose project, whose log has all services.
+  func isOnly(_ program: ComponentRole, endedBy end: Occurrence) -> Bool {
+    let logs = Set(chronology.events.lazy.filter { $0.event.role == program }.map(\.event.source))
+    guard let log = logs.only, sources[log]?.isOfCompose == true else { return false }
+    return end.source == log || end[.name]?.isContainer(ofSource: name(of: log)) == true
   }
 
   /// The last of some ends that nothing followed: no start, no further line and no client that works.

@@ -54,6 +54,21 @@ extension Observations {
     return "\(name(of: last.source)) could not connect to the server\(database) until \(last.at.timeOfDay)"
   }
 
+  /// The failed attempts of the only pooler since it last reached a server, if they go on in all of its pools.
+  var attemptsOfStrandedPooler: [Occurrence]? {
+    guard poolers.sources.count == 1, poolerWithoutServer ?? unresolvedServer != nil else { return nil }
+    let lookups = occurrences.of(.faultNameUnresolved, in: recently).filter { $0.role == .pooler }
+    let failures = (poolers.failedAttempts.within(recently).map(\.by) + lookups).sorted { $0.index < $1.index }
+    let failing = Set(failures.compactMap { $0[.database] }.filter { !ProxyHistory.isForReads($0) })
+    let used = Set(poolers.serverConnected.compactMap { $0[.database] })
+    return !used.isEmpty && used.isSubset(of: failing) ? lastRun(of: failures) : nil
+  }
+
+  /// The failures since the last pause in them, and since a client's last write.
+  private func lastRun(of failures: [Occurrence]) -> [Occurrence]? {
+    Array(failures.after(index: clients.writesSucceeded.last?.index ?? -1)).runs.last
+  }
+
   /// A pooler that logs no connections says nothing else about a container that has stopped.
   private var unresolvedServer: String? {
     let leader = leadership.terms.last?.member
@@ -65,6 +80,13 @@ extension Observations {
   }
 
   var proxyRefusal: String? {
+    sessionsRefusedByProxy?.last.map {
+      "\(name(of: $0.source)) could not connect clients to a server of \($0[.backend] ?? "") until \($0.at.timeOfDay)"
+    }
+  }
+
+  /// The sessions for writes that got no server since the last one that did, if that goes on.
+  var sessionsRefusedByProxy: [Occurrence]? {
     let sessions = occurrences.of(.proxySessionEnded, in: recently)
     let failed = Dictionary(grouping: sessions.filter { $0.reason != nil && !proxies.isForeign($0) }) { $0[.backend] }
     let leader = leadership.terms.last?.member
@@ -82,8 +104,7 @@ extension Observations {
       goesOn(unserved) || !isHeard(after: last) && coverage.silence(after: last) < Slack.report,
       !proxies.isReopened(after: last)
     else { return nil }
-    let backend = last[.backend] ?? ""
-    return "\(name(of: last.source)) could not connect clients to a server of \(backend) until \(last.at.timeOfDay)"
+    return lastRun(of: unserved)
   }
 
   private var addressFailure: String? {

@@ -21,6 +21,9 @@ extension MemberAtEnd {
     if isLeader, let term { (end.lock, end.isDamaged) = (lock(in: term), isDamaged(in: term)) }
     end.isNamed = Unnamed.name(member) != nil
     end.isHeard = observations.isHeard(member)
+    if observations.agents[member]?.isHeard != true, history?.hasServerLog != true, agent == nil {
+      end.probedAt = occurrences.last(.serverProbed, member: member).flatMap { $0.state == .accepting ? $0.at : nil }
+    }
     end.isInRepair = !end.state.isFine && isRepairOrdered
     return end
   }

@@ -7,9 +7,10 @@ extension Observations {
     var end = EndState(agentName: agentName)
     end.writes = writes.last.map(belief)
     end.members = directory.members.filter { !leadership.outsiders.contains($0) }.map { self.end(of: $0) }
-    end.doubt = end.doWritesWork ? nil : doubtOfListing ?? obstacle.map { .obstacle($0) } ?? doubtOfLeader
+    end.doubt =
+      end.doWritesWork
+      ? nil : doubtOfListing ?? obstacle.map { .obstacle($0) } ?? doubtOfStart ?? doubtOfClient ?? doubtOfLeader
     end.isLockFree = isLockFree
-    end.isStarting = startup?.contains(lastAt) == true
     end.isLeaderUnlisted = listing?.lacksLeader == true
     end.leaderTask = leaderTask.flatMap { $0.seconds >= Horizon.task ? $0.clause : nil }
     end.isHeard = directory.members.contains(where: isHeard)
@@ -51,6 +52,19 @@ extension Observations {
         "the promotion of \($0.member ?? "the leader") had not ended at \($0.at.timeOfDay), and only PostgreSQL's log "
           + "shows whether it did"
       }
+  }
+
+  /// The leader's own trouble says more than a client that waits for it.
+  private var doubtOfClient: EndState.Doubt? {
+    guard let last = overdueClient, Unnamed.name(leadership.terms.last?.member).flatMap(lastWord) == nil else {
+      return nil
+    }
+    return .overdueClient("the client \(name(of: last.source)) has logged nothing since \(last.at.timeOfDay)")
+  }
+
+  private var doubtOfStart: EndState.Doubt? {
+    guard isWithoutRoute, isStarting else { return nil }
+    return .aside("The cluster has only just started, and writes do not work yet.")
   }
 
   private var doubtOfLeader: EndState.Doubt {

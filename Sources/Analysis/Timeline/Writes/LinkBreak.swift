@@ -22,7 +22,7 @@ struct BreakFinder {
 
   /// In time order.
   func breaks(in disturbances: [Disturbance]) -> [LinkBreak] {
-    disturbances.flatMap { disturbance in
+    let ofDisturbances = disturbances.flatMap { disturbance in
       breaks(in: disturbance).map { found in
         var found = found
         found.disturbance = disturbance.number
@@ -31,7 +31,9 @@ struct BreakFinder {
     }
     .filter { $0.window.seconds ?? 0 >= 0 && !observations.isStandbyCluster(at: $0.window.from) }
     .filter { !mayHaveEndedUnseen($0) }
-    .sorted { $0.window.from < $1.window.from }
+    return (ofDisturbances + standingBreaks(besides: ofDisturbances, after: disturbances)).sorted {
+      $0.window.from < $1.window.from
+    }
   }
 
   private func breaks(in disturbance: Disturbance) -> [LinkBreak] {

@@ -62,3 +62,17 @@ package struct WriteOutage: Hashable, Sendable, Timed {
       && breaks.first?.by?.endsWork != true
   }
 }
+
+extension WriteOutage {
+  /// What the outage proves if no disturbance accounts for it; nil if it is no landmark.
+  ///
+  /// A client that logs its writes has a disturbance for each outage that matters, and a table only shows a state.
+  package var landmark: Disturbance? {
+    let part = breaks.first { $0.disturbance == nil && $0.link != .server }
+    guard client == nil, part != nil || !errors.isEmpty else { return nil }
+    let kind: Disturbance.Kind = part.map { $0.link == .route ? .routing : .poolerFailing } ?? .client
+    var proven = Disturbance(kind, in: window, by: [part?.by] + errors.prefix(4).map(Optional.some))
+    proven.number = -1
+    return proven
+  }
+}

@@ -11,19 +11,22 @@ package struct WritesTrack: Sendable {
   package private(set) var unexplained: [[Occurrence]] = []
   let breaks: [LinkBreak]
   private let observations: Observations
+  /// In time order.
+  private let standbyLosses: [Instant]
   /// By the number of a disturbance, the last outage that it took part in.
   private var lastOutage: [Int?: Int] = [:]
 
   package init(_ observations: Observations, disturbances: [Disturbance]) {
     self.observations = observations
+    standbyLosses = disturbances.filter(\.isReplicas).map(\.start)
     breaks = BreakFinder(observations: observations).breaks(in: disturbances)
     outages = seenByClients(during: disturbances)
     let crashes = Set<Int?>(disturbances.filter(\.isCrash).map(\.number))
     var unseen: [WriteOutage] = []
-    for part in breaks {
-      let seen = outages(overlapping: part.window).indices
-      for index in seen { outages[index].breaks.append(part) }
-      guard seen.isEmpty, !observations.clients.wouldShow(part.window) else { continue }
+    for whole in breaks {
+      let seen = outages(overlapping: whole.window).indices
+      for index in seen { outages[index].breaks.append(whole) }
+      guard let part = unseenPart(of: whole, besides: outages[seen]) else { continue }
       // Between the rounds of a crash loop a primary is hardly reached; those moments are left out of "at least".
       let gap = crashes.contains(part.disturbance) ? Horizon.delay - Slack.tick : Slack.stamp
       if let open = unseen.last?.window, open.widened(bySeconds: gap).overlaps(part.window) {
@@ -36,7 +39,8 @@ package struct WritesTrack: Sendable {
     outages = (outages + unseen).sorted { $0.at < $1.at }
     completeByLinks()
     if !observations.clients.outsiders.clients.isEmpty { addLooseFailures() }
-    end(with: observations.lastWrites)
+    settleClientWithoutEnd()
+    last = outages.last.flatMap(observations.state(during:)) ?? observations.signOfWrites
     for (index, outage) in outages.enumerated() {
       for part in outage.breaks { lastOutage[part.disturbance] = index }
     }
@@ -72,6 +76,22 @@ package struct WritesTrack: Sendable {
     return over ?? observations.clients.writesSucceeded.after(last).first { $0.earliest > last }?.at
   }
 
+  /// What the clients' lines leave of a break: nothing if they show its outage, or that writes worked.
+  private func unseenPart(of whole: LinkBreak, besides seen: ArraySlice<WriteOutage>) -> LinkBreak? {
+    let clients = observations.clients
+    var part = whole
+    let lastWrite = clients.writesSucceeded.last?.at
+    guard whole.window.to == nil, lastWrite ?? whole.certainAt <= whole.certainAt + Slack.answer else {
+      // A client's later success closes a break whose own end is not logged.
+      part.window.to = whole.window.to ?? clients.writesSucceeded.first(after: whole.certainAt + Slack.answer)?.at
+      return seen.isEmpty && ![whole.window, part.window].contains(where: clients.wouldShow) ? part : nil
+    }
+    if let last = seen.last, last.client?.firstGood == nil { return nil }
+    part.window.from = max(whole.window.from, lastWrite ?? whole.window.from)
+    part.doubt = max(0, whole.certainAt.seconds(since: part.window.from))
+    return part
+  }
+
   private func seenByClients(during disturbances: [Disturbance]) -> [WriteOutage] {
     let clients = observations.clients
     // A cluster that starts has no outage before it first works.
@@ -82,7 +102,8 @@ package struct WritesTrack: Sendable {
     // If a server was down during a longer pause of a client, the client was waiting for it.
     var stops: [ClientOutage: [Window]] = [:]
     for stop in disturbances.filter(\.stopsWrites).map(\.window) {
-      for pause in clients.hesitations.of(.write, overlapping: stop) where pause.mayBelong(to: stop) {
+      for pause in clients.hesitations.of(.write, overlapping: stop)
+      where pause.mayBelong(to: stop) || observations.isWaiting(in: pause, for: stop) {
         stops[pause, default: []].append(stop)
       }
     }
@@ -149,8 +170,9 @@ package struct WritesTrack: Sendable {
     }
     let near = outages(overlapping: span.widened(bySeconds: Slack.report)).indices
     // Errors that outlast a proxy's checks and a pooler's retries have another reason, such as a dead standby.
-    let delay = ProxyTime.checks + ProxyTime.poolerAttempt
-    let reach = near.first.map { outages[$0].window.around(outages[near].map(\.window)).widened(bySeconds: delay) }
+    let reach = near.first.map {
+      outages[$0].window.around(outages[near].map(\.window)).widened(bySeconds: ProxyTime.reconnection)
+    }
     let isWithin = run.ends.allSatisfy { reach?.contains($0.at) == true }
     for index in near where !isUnclear {
       let next = index + 1 < near.upperBound ? outages[index + 1].at - Slack.step : nil
@@ -165,7 +187,22 @@ package struct WritesTrack: Sendable {
     // The log may end before a client that has lost its connection has tried again.
     let isFresh = observations.lastAt < last.at + ClientTime.timeout && run.contains { $0.shows(.connectionError) }
     let isTelling = run.count > 2 || isFresh || isUnclear && observations.isLastAttempt(last)
-    if !isOver, !isStarting, isTelling, !observations.clients.wouldShow(span) { unexplained.append(run) }
+    guard !isOver, !isStarting, isTelling, !observations.clients.wouldShow(span) else { return }
+    let mayUseOtherHost = observations.clients.outsiders.clients[last.source]?.namesOtherHost == true
+    let showsOutage = near.isEmpty ? !mayUseOtherHost && isOutage(run, during: span) : isWithin
+    guard !isUnclear, showsOutage else { return unexplained.append(run) }
+    let window = Window(from: span.from, to: observations.goesOn(run) ? nil : span.to)
+    let outage = WriteOutage(window: window, breaks: [], errors: near.isEmpty ? run : [])
+    outages.insert(outage, at: outages.partitioningIndex { $0.at > span.from })
+  }
+
+  /// Whether a driver has failed steadily, and not as the reader of a lost standby would.
+  private func isOutage(_ run: [Occurrence], during span: Window) -> Bool {
+    let attempts = run.filter { !$0.isStatementError }.lineCount
+    let seconds = span.seconds ?? 0
+    let isSteady = attempts >= ClientSources.fewestRetries && seconds <= Double(attempts) * ClientTime.timeout
+    let onset = Window(from: span.from, to: span.from).widened(bySeconds: ProxyTime.checks)
+    return isSteady && seconds >= Horizon.delay && standbyLosses.within(onset).isEmpty
   }
 
   /// Joins outages that have grown into each other, and a client's last failures with the loss that others noticed next.
@@ -192,43 +229,32 @@ package struct WritesTrack: Sendable {
     }
   }
 
-  /// Makes the last outage agree with what the last lines claim.
-  private mutating func end(with claim: StateSpan<Writes>?) {
-    last = claim
-    guard let open = outages.last, open.window.to == nil else {
-      guard let claim, claim.state == .fail, !observations.isStandbyCluster(at: observations.lastAt) else { return }
-      let worked = [observations.clients.writesSucceeded.last?.at, outages.last?.window.to].compactMap(\.self)
-      let window = Window(from: worked.reduce(claim.from, max), to: nil)
-      let lasting = breaks.filter { $0.window.to == nil }
-      let isBeforeFirstRoute =
-        claim.began?.role == .proxy && observations.startup?.contains(observations.lastAt) == true
-      if isBeforeFirstRoute, worked.isEmpty, lasting.isEmpty { return }
-      let own = LinkBreak(
-        link: claim.began?.role == .proxy ? .route : .server,
-        window: window,
-        basis: claim.basis,
-        by: claim.began
-      )
-      return outages.append(WriteOutage(window: window, breaks: lasting.isEmpty ? [own] : lasting))
-    }
-    guard claim?.state != .fail else { return }
-    let line = open.client.flatMap { $0.failures.last ?? $0.lastGood } ?? open.breaks.first?.by
-    if claim?.basis == .shown, open.breaks.isEmpty, open.client?.failures.allSatisfy(\.isStatementError) == true {
+  /// A client's log may end in failures that show no lasting outage: errors of single statements, or a file's early end.
+  private mutating func settleClientWithoutEnd() {
+    guard let open = outages.last, open.window.to == nil, let client = open.client else { return }
+    if open.breaks.isEmpty, client.failures.allSatisfy(\.isStatementError), observations.signOfWrites?.basis == .shown {
       outages.removeLast()
-    } else if let client = open.client, observations.isCut(client), open.breaks.allSatisfy({ $0.window.to != nil }) {
-      outages[outages.count - 1].window.to = (open.breaks.map(\.window.to) + [line?.at]).compactMap(\.self).max()
-    } else {
-      let from = open.client == nil ? open.at : line?.at ?? open.at
-      let isWaiting = claim == nil && open.breaks.contains { $0.link == .synchrony && $0.window.to == nil }
-      last = StateSpan(state: .fail, from: from, began: line, basis: .presumed(isWaiting ? .links : .outdated))
+    } else if observations.isCut(client), open.breaks.allSatisfy({ $0.window.to != nil }) {
+      outages[outages.count - 1].window.to = (open.breaks.map(\.window.to) + [client.failures.last?.at]).compacted()
+        .max()
     }
+  }
+
+  /// Whether a client's failures may go on beyond the end of the log.
+  package func isUnended(_ run: [Occurrence]) -> Bool {
+    guard let last = run.last else { return false }
+    let hasSucceeded = observations.lastSuccess(of: last.source)?.index ?? -1 > last.index
+    return !hasSucceeded && (observations.goesOn(run) || observations.lastAt < last.at + ClientTime.timeout)
   }
 }
 
 extension Observations {
   /// Whether a client that had worked ends with this line, and so does the log.
   fileprivate func isLastAttempt(_ line: Occurrence) -> Bool {
-    let success = occurrences.last(Sign(.clientSucceeded) { $0.source == line.source }, member: nil, in: nil)
-    return success.map { $0.index < line.index } == true && lastAt < line.at + ClientTime.timeout
+    lastSuccess(of: line.source).map { $0.index < line.index } == true && lastAt < line.at + ClientTime.timeout
+  }
+
+  fileprivate func lastSuccess(of client: SourceID) -> Occurrence? {
+    occurrences.last(Sign(.clientSucceeded) { $0.source == client }, member: nil, in: nil)
   }
 }

@@ -1,14 +1,13 @@
 import Model
 
-/// The only way to `healthy` and `recovered`: no track ends in trouble.
+/// What an all-clear says about the members, and what it only presumes.
 struct AllClear {
   /// What no line shows, as a sentence.
   private let presumption: String?
   /// Who does what, as a sentence.
   let standing: String
 
-  init?(_ end: EndState) {
-    guard end.isAtWork, end.weaknesses.isEmpty else { return nil }
+  init(_ end: EndState) {
     let standbys = end.members.filter { $0.part == .follower && $0.server?.value != .primary && !$0.isReplicationShown }
       .map(\.name)
     let clauses = [
@@ -25,9 +24,9 @@ struct AllClear {
     presumption = clauses.isEmpty ? nil : "Presumed, not shown: \(clauses.joined(separator: "; "))."
   }
 
-  func verdict(_ status: VerdictStatus, _ clause: String) -> Verdict {
-    var verdict = Verdict(status, clause + "." + (presumption.map { " " + $0 } ?? ""))
-    verdict.presumption = presumption
-    return verdict
+  func words(_ clause: String) -> Wording {
+    var words = Wording(clause + "." + (presumption.map { " " + $0 } ?? ""))
+    words.presumption = presumption
+    return words
   }
 }

@@ -10,8 +10,8 @@ package struct Grounds: Sendable {
   package var reservations: [Finding] = []
   /// Those of the reservations whose trouble is over.
   package var pastQuestions: [Finding] = []
-  /// Those of the reservations that a failing client gives.
-  package var clientQuestions: [Finding] = []
+  /// The reservation about a client that fails up to the end of the log.
+  package var failingClient: Finding?
   /// By the id of an incident that is open because its trouble may return, a clause that says so.
   package var probations: [String: String] = [:]
   /// One for each lasting trouble that is not over.

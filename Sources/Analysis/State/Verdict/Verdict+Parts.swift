@@ -3,32 +3,11 @@ package import Model
 extension Verdict {
   package static let writesDoubt = "whether writes work"
 
-  package init(_ status: VerdictStatus, _ sentence: String) {
-    self.init(status, headline: sentence, state: sentence)
-  }
+  package init(_ status: VerdictStatus, _ sentence: String) { self.init(status, Wording(sentence)) }
 
-  init(_ status: VerdictStatus, headline: String, state: String) {
-    self.init(status: status, headline: headline, state: state)
-    parts = Parts(title: state)
-  }
-
-  /// The same with a title of its own, which tells those lines.
-  func titled(_ title: String? = nil, by evidence: [Evidence] = [], doubts: [String] = []) -> Verdict {
-    var verdict = self
-    if let title { verdict.parts?.title = title }
-    verdict.parts?.evidence = evidence
-    verdict.parts?.doubts = doubts
-    return verdict
-  }
-
-  /// The same with what stands beside the title of the incident that accounts for it.
-  func explained(lack: String? = nil, service: String? = nil, doubts: [String] = []) -> Verdict {
-    var verdict = self
-    verdict.parts?.explained = true
-    verdict.parts?.lack = lack
-    verdict.parts?.service = service
-    verdict.parts?.doubts = doubts
-    return verdict
+  init(_ status: VerdictStatus, _ words: Wording) {
+    self.init(status: status, headline: words.headline, state: words.state)
+    (parts, presumption) = (words.parts, words.presumption)
   }
 }
 

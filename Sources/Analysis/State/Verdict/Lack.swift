@@ -9,6 +9,8 @@ struct Lack {
   /// Begins with "whether".
   let doubt: String?
   let isLeaderAlone: Bool
+  /// Whether the lost member has started again, and only logs that are missing would show it replicate.
+  let isUncovered: Bool
 
   init(after incident: Incident, in cluster: Cluster, _ end: EndState) {
     let old = end.members.first { $0.name == incident.oldPrimary && $0.name != incident.newPrimary ?? $0.name }
@@ -39,6 +41,8 @@ struct Lack {
     }
     shown = clauses.isEmpty ? nil : ([away].compactMap(\.self) + clauses).joined(separator: ", and ")
     unseen = clauses.isEmpty && old?.state == .unknown ? old : nil
+    let lost = old ?? end.members.first { $0.name == incident.rootCause.member }
+    isUncovered = clauses.isEmpty && lost?.probedAt.map { $0 > incident.startedAt } == true
     doubt =
       unseen.map { "whether \($0.name) is back" }
       ?? old.flatMap {
@@ -52,5 +56,5 @@ struct Lack {
   }
 
   /// For a title: a member whose own log is there would have logged its return.
-  var brief: String? { shown ?? unseen.flatMap { $0.isHeard ? "\($0.name) is not back" : nil } }
+  var brief: String? { shown ?? unseen.flatMap { $0.isHeard && !isUncovered ? "\($0.name) is not back" : nil } }
 }

@@ -1,0 +1,27 @@
+import Model
+
+/// The status of a cluster, and the fact that its headline tells.
+struct Decision {
+  /// What is known of everything besides writes, from best to worst.
+  enum Condition: Comparable {
+    case well, notCovered, wrong
+  }
+
+  let status: VerdictStatus
+  /// The most serious objection; nil for an all-clear.
+  let headline: Objection?
+
+  init(on report: Report, _ grounds: Grounds) {
+    let writes = grounds.end.flatMap { $0.isAtWork ? .work : $0.writes?.current }
+    let objections = LogRequirement.objections(to: report, grounds)
+    headline = objections.first
+    let condition = headline?.outdatesOthers == true ? .notCovered : objections.map(\.condition).max() ?? .well
+    status =
+      switch (writes, condition) {
+      case (.fail, _): .outage
+      case (.work, .wrong), (nil, .wrong): .degraded
+      case (.work, .notCovered), (nil, .notCovered), (nil, .well): .unknown
+      case (.work, .well): report.incidents.isEmpty ? .healthy : .recovered
+      }
+  }
+}

@@ -1,0 +1,120 @@
+import Model
+
+/// What an all-clear needs, in the order in which a failure matters; `Requirement` adds what `check` must have asked.
+enum LogRequirement: CaseIterable {
+  case answersAreGood
+  case serviceIsRestored
+  case clientsSucceed
+  case membersAreBack
+  case troubleStaysAway
+  case pathIsOpen
+  case failoverIsPossible
+  case returnsAreShown
+  case serviceIsShown
+  case criticalLinesAreExplained
+  case inputIsWhole
+
+  /// The most serious first; empty if all requirements are met.
+  static func objections(to report: Report, _ grounds: Grounds) -> [Objection] {
+    guard let end = grounds.end else { return grounds.risks.reversed().map(Objection.risk) + [.noService] }
+    return allCases.flatMap(Examination(report: report, grounds: grounds, end: end).objections)
+  }
+}
+
+private struct Examination {
+  let report: Report
+  let grounds: Grounds
+  let end: EndState
+
+  func objections(to requirement: LogRequirement) -> [Objection] {
+    let found: [Objection?] =
+      switch requirement {
+      case .answersAreGood: [end.present.flatMap(objection)]
+      case .serviceIsRestored: [incidents(.ongoing).last.map(objection)]
+      case .clientsSucceed: [failingClient]
+      case .membersAreBack: [(incidents(.degraded).last { !isUncovered($0) } ?? unhealed).map(Objection.lack)]
+      case .troubleStaysAway: [grounds.incidents.last(where: isBetweenRounds).map(Objection.returning)]
+      case .pathIsOpen: [demotion, isPathClosed ? .noService : nil]
+      case .failoverIsPossible: weaknesses
+      case .returnsAreShown: [incidents(.degraded).last(where: isUncovered).map(Objection.unseenReturn)]
+      case .serviceIsShown: [end.isAtWork ? nil : .noService]
+      case .criticalLinesAreExplained: [report.graveLine.map(Objection.graveLine)]
+      case .inputIsWhole: [gap, grounds.whyIncomplete == nil ? nil : .incompleteInput]
+      }
+    return found.compactMap(\.self)
+  }
+
+  private var writes: Writes? { end.writes?.current }
+  private var unhealed: Incident? { end.isAtWork ? grounds.past?.unhealed : nil }
+  private var isPathClosed: Bool { !end.isAtWork && (writes == .fail || end.obstacle != nil) }
+
+  private func isBetweenRounds(_ incident: Incident) -> Bool {
+    end.isAtWork && incident.status != .resolved && grounds.probations[incident.id] != nil
+  }
+
+  private func incidents(_ status: IncidentStatus) -> [Incident] {
+    grounds.incidents.filter { $0.status == status && !isBetweenRounds($0) }
+  }
+
+  private func isUncovered(_ incident: Incident) -> Bool { Lack(after: incident, in: report.cluster, end).isUncovered }
+
+  private func objection(in present: Present) -> Objection? {
+    guard present.faults.isEmpty else { return .faults(present.faults) }
+    guard writes == .fail, present.unasked.isEmpty else { return nil }
+    return present.leader.map(Objection.failuresBeside)
+  }
+
+  private func objection(during incident: Incident) -> Objection {
+    writes != nil || end.concernsOnlyReplication(incident) ? .ongoing(incident) : .unfinished(incident)
+  }
+
+  /// Such a client outranks the presumption that writes work, but neither a known client nor an answer.
+  private var failingClient: Objection? {
+    guard end.doWritesWork, end.writes?.basis != .shown else { return nil }
+    return grounds.failingClient.map(Objection.failingClient)
+  }
+
+  private var demotion: Objection? {
+    guard !end.doWritesWork, case .standby(let isReplicating, let hadWrites) = end.kind, hadWrites || !isReplicating
+    else { return nil }
+    return grounds.incidents.last.map(Objection.demoted)
+  }
+
+  private var weaknesses: [Objection] {
+    let risks = end.isAtWork ? [] : grounds.risks.reversed().map(Objection.risk)
+    return risks + grounds.objections.map(Objection.reservation)
+  }
+
+  /// What `check` could not ask, or else what earlier parts of a long log leave open.
+  private var gap: Objection? {
+    if let present = end.present { return present.unasked.isEmpty ? nil : .unasked }
+    if let open = report.incidents.last(where: { $0.impact.writeOutages.contains { $0.to == nil } }) {
+      return .unendedOutage(open)
+    }
+    let cluster = report.cluster
+    guard report.incidents.isEmpty else {
+      return cluster.members.first { !$0.stateAtEnd.isFine && $0.stateAtEnd != .unknown }.map {
+        .absent(member: $0.name)
+      }
+    }
+    guard grounds.past?.silence != nil, let first = cluster.primaryAtStart, let last = cluster.primaryAtEnd,
+      first != last
+    else { return nil }
+    return .unseenChange(from: first, to: last)
+  }
+}
+
+extension EndState {
+  /// Whether an incident is one of a standby cluster that no client has noticed.
+  func concernsOnlyReplication(_ incident: Incident) -> Bool {
+    guard case .standby = kind else { return false }
+    return incident.impact.writeOutage == nil && incident.impact.readOutage == nil
+  }
+}
+
+extension Report {
+  /// A critical line that nothing explains; one that is over still rules out that nothing has happened.
+  var graveLine: Notable? {
+    notable.first { $0.isGrave(besides: incidents) && ($0.open != false || incidents.isEmpty) }
+  }
+}

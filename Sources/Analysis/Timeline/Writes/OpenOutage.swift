@@ -1,0 +1,73 @@
+import Model
+
+/// Whether an outage without an end still lasts at the end of the log.
+extension Observations {
+  /// Writes fail while a witness confirms the outage, or would have logged its end; nil for an outage that has ended.
+  func state(during outage: WriteOutage) -> StateSpan<Writes>? {
+    guard outage.window.to == nil else { return nil }
+    let line =
+      outage.client.flatMap { $0.failures.last ?? $0.lastGood } ?? outage.breaks.first?.by ?? outage.errors.last
+    let from = outage.client == nil ? outage.at : line?.at ?? outage.at
+    let outdated = StateSpan(state: Writes.fail, from: from, began: line, basis: .presumed(.outdated))
+    guard !hasOnlyTrouble else { return outdated }
+    if let failure = lastingFailure(in: outage) { return StateSpan(.fail, .shown, since: failure) }
+    if let part = outage.breaks.last(where: isConfirmed) {
+      return StateSpan(state: .fail, from: max(outage.at, part.window.from), began: part.by, basis: .presumed(.links))
+    }
+    let isAwaited = outage.client.map { pause in outage.breaks.contains { isWaiting(in: pause, for: $0.window) } }
+    return isAwaited == true ? outdated.meaning(.fail, .presumed(.silence)) : outdated
+  }
+
+  /// Whether a client fell silent as a stop began, and proxy and pooler may not have let it through since.
+  func isWaiting(in pause: ClientOutage, for stop: Window) -> Bool {
+    guard let last = pause.lastGood, pause.firstGood == nil, last == overdueClient else { return false }
+    return stop.from < last.at + ClientOutage.patience(pause.rhythm)
+      && lastAt <= (stop.to ?? lastAt) + ProxyTime.reconnection
+  }
+
+  private func lastingFailure(in outage: WriteOutage) -> Occurrence? {
+    if goesOn(outage.errors) { return outage.errors.last }
+    guard let failures = outage.client?.failures else { return nil }
+    if goesOn(failures) { return failures.last }
+    let hasWorked = !clients.writesSucceeded.isEmpty
+    guard let last = failures.last(where: { hasWorked ? !$0.isStatementError : $0.kind == .clientWriteFailed }),
+      isRecent(last)
+    else { return nil }
+    // An application that logs only failures stops logging when writes work.
+    guard hasWorked || signOfWrites == nil else { return nil }
+    return coverage.silence(after: last) > 0 || clients.areThere(in: Window(from: lastAt, to: lastAt)) ? last : nil
+  }
+
+  private func isConfirmed(_ part: LinkBreak) -> Bool {
+    guard part.window.to == nil else { return false }
+    // These links log their own return.
+    guard part.link == .server || part.link == .lock else { return true }
+    if part.basis == .presumed(.lastLine) { return part.doubt <= Horizon.series }
+    let server = leadership.terms.last.flatMap { servers[$0.member]?.spans.last?.began }
+    // A boot is logged long after the loss that it shows.
+    let lastSign = max(part.window.from, server.flatMap { $0.isBoot ? nil : $0.at } ?? part.window.from)
+    let worksSince = signOfWrites.map { $0.from >= lastSign } ?? false
+    if worksSince || mayBePromoted(after: part.window.from) { return false }
+    return listing?.outage != nil || !mayHaveEndedUnseen(since: lastSign) && wouldShowTakeover(after: lastSign)
+  }
+
+  /// Whether a successor has the lock, and the end of its promotion may be in lines that are missing here.
+  private func mayBePromoted(after loss: Instant) -> Bool {
+    guard let term = leadership.terms.last, term.from > loss, term.ended == nil else { return false }
+    guard let server = servers[term.member], let last = server.spans.last else { return true }
+    guard last.state == .promoting else { return [.unknown, .recovery, .primary].contains(last.state) }
+    return !server.hasServerLog || lastAt >= last.from + timing.ttl && harm(to: term.member) == nil
+  }
+
+  /// One member's log does not show that another one has taken over, unless it reads the lock.
+  private func wouldShowTakeover(after loss: Instant) -> Bool {
+    lastAt < loss + timing.ttl || agents.values.count { !$0.signs.isEmpty } != 1 || !store.storeSources.isEmpty
+      || !proxies.withoutServer.isEmpty || isLeaderRead(after: loss)
+  }
+
+  /// Whether somebody has searched the log for errors, so that it shows no recovery.
+  private var hasOnlyTrouble: Bool {
+    let levels = occurrences.all.lazy.map(\.event.level)
+    return levels.allSatisfy { $0 ?? .warning >= .warning } && levels.filter { $0 != nil }.prefix(5).count == 5
+  }
+}
