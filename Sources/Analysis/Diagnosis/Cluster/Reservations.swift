@@ -42,7 +42,7 @@ struct Reservations {
     }
     guard end.isAtWork else { return (incidents.isEmpty ? listed : []) + [undatedFailover].compactMap(\.self) }
     let present = [
-      namesakes, finding(.partialView, by: nil, doubt), searchedStandby, failingPod, unfinishedCopy,
+      namesakes, finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,
       finding(.partialView, by: observations.lock.spans.last?.latest, observations.disagreement),
       unmanagedLeader, weakDCS, lostSynchrony,
       finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
@@ -50,7 +50,7 @@ struct Reservations {
       failingContact, failingClient ?? pastClientErrors, undatedFailover,
     ].compactMap(\.self)
     // Past trouble matters only if no incident tells it.
-    return incidents.isEmpty ? listed + present + unexplained : present
+    return (incidents.isEmpty ? listed + present + unexplained : present) + [unheardMember].compacted()
   }
 
   private var unexplained: [Finding] {
@@ -70,10 +70,9 @@ struct Reservations {
     }
   }
 
-  /// A search may find the leader's heartbeats, but neither those of a standby nor its end.
-  private var searchedStandby: Finding? {
-    guard let member = observations.standbyMissingFromSearch else { return nil }
-    return finding(.partialView, by: nil, "the heartbeats of \(member) were filtered out of the log")
+  /// Each member that has a log must be on time in it.
+  private var unheardMember: Finding? {
+    finding(.openQuestion, by: nil, end.members.firstNonNil(observations.missingRounds))
   }
 
   private var namesakes: Finding? {

@@ -32,10 +32,18 @@ extension Observations {
     return coverage.routine.isSelection && !isExcerpt && !hasAllRounds
   }
 
-  /// A member whose Patroni logs without any heartbeat, in the result of a search that has found the leader's.
-  package var standbyMissingFromSearch: String? {
-    guard coverage.routine.isSearchResult, occurrences.contains(.agentHeartbeat) else { return nil }
-    return directory.members.first { agents[$0].map { $0.isHeard && $0.heartbeats.isEmpty } == true }
+  /// Why the log does not show a member at work up to its end, as a clause; nil if it does, or has no line of it.
+  package func missingRounds(of member: MemberEnd) -> String? {
+    guard let agent = agents[member.name] else { return nil }
+    if coverage.routine.isSearchResult, occurrences.contains(.agentHeartbeat), agent.isHeard, agent.heartbeats.isEmpty {
+      return "the heartbeats of \(member.name) were filtered out of the log"
+    }
+    if member.probedAt != nil { return "the logs of \(agentName) and PostgreSQL on \(member.name) are missing" }
+    // A file that was copied early and that of a frozen standby end alike.
+    guard member.part == .follower, agent.logsRounds, agent.pace.isObserved, let silence = silence(of: member.name),
+      silence.meaning == .cut, !LossWitnesses(of: member.name, after: silence.last, in: self).haveSeenItSince
+    else { return nil }
+    return "the log of \(member.name) ends at \(silence.last.at.timeOfDay)"
   }
 
   /// Whether `covers` holds for every member that has a log.

@@ -89,7 +89,17 @@ struct TroubleEnds {
     switch part {
     case .agent: return own(.agentHeartbeat, .leaderAcquired)
     case .server:
-      return own(.serverReady, .serverReadyReadOnly, .agentHeartbeat, .replicationStreaming, .clientWriteSucceeded)
+      return own(
+        .serverReady,
+        .serverReadyReadOnly,
+        .agentHeartbeat,
+        .replicationStreaming,
+        .clientWriteSucceeded,
+        .serverProbed
+      ) {
+        // A server that answers pg_isready has ceased to turn clients away, but may have any other trouble.
+        $0.kind != .serverProbed || $0.state == .accepting && episode.answer.rank == .symptom
+      }
     case .replication:
       // A standby's heartbeat says nothing about its stream, but without the server's log nothing else would end it.
       let isServerHeard = member.flatMap { observations.servers[$0]?.hasServerLog } ?? false

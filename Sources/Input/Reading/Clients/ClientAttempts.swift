@@ -182,11 +182,20 @@ private struct Successes {
     }
   }
 
+  /// Whether attempts fail just before and after one of its lines, which is then a total in the client's own words.
+  private func isLogged(amid failures: [Event]) -> Bool {
+    failures.adjacentPairs().contains { earlier, later in
+      earlier.time != nil && later.time != nil && Self.step(earlier, later) * 2 < rhythm
+        && place(of: earlier) < place(of: later)
+    }
+  }
+
   /// A heartbeat goes on while attempts fail, and so does a line that announces each of them.
   func stops(during failures: [Event]) -> Bool {
     guard lines[0].kind == .clientSucceeded else { return true }
     // A total does not say when in its period the writes succeeded, so failures with times are the better witness.
     if isTotal { return rhythm <= Self.finestTotals || !failures.contains { $0.stamp != nil && !$0.shows(.goodTotal) } }
+    if rhythm > Self.finestTotals, isLogged(amid: failures) { return false }
     let places = failures.map(place)
     guard places.count(where: isMissing) * 2 >= places.count else { return false }
     let inner = Set(places).count { $0 > 0 && $0 < lines.count }
