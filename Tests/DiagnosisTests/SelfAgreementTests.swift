@@ -109,10 +109,13 @@ extension Report {
     let open = incidents.filter { $0.impact.writeOutages.contains { $0.to == nil } }
     guard verdict.status != .outage, let incident = open.last else { return [] }
     let lacksLog =
-      (findings + incident.findings).contains { $0.code == .missingSource } || cluster.members.count < 2
+      (findings + incident.findings).contains { [.missingSource, .truncatedLog].contains($0.code) }
+      || cluster.members.count < 2
       || cluster.members.allSatisfy { $0.stateAtEnd == .unknown }
     let lacksEndOfPromotion = incident.milestones.leaderElectedAt != nil && incident.milestones.writableAt == nil
-    let isExcused = verdict.status == .unknown && (lacksLog || lacksEndOfPromotion)
+    // PostgreSQL does not log that it has ceased to refuse writes.
+    let lacksClient = incident.rootCause.code == .transactionWraparound && incident.impact.failedWrites == nil
+    let isExcused = verdict.status == .unknown && (lacksLog || lacksClient || lacksEndOfPromotion)
     return isExcused ? [] : ["\(verdict.status.rawValue), but an outage is open"]
   }
 

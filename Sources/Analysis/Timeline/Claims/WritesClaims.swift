@@ -33,7 +33,18 @@ extension Observations {
     else { return nil }
     let container = name(of: last.source)
     let hasExited = lastExits.contains { $0.index > last.index && $0[.name]?.isContainer(ofSource: container) == true }
-    return hasExited ? nil : last
+    return hasExited || takesTurnsToEnd(last) ? nil : last
+  }
+
+  /// Whether a client's lines alternate with others up to the end of their stream, so that only its clock is behind.
+  private func takesTurnsToEnd(_ last: Occurrence) -> Bool {
+    let later = occurrences.all.after(last.at).filter { $0.source != last.source }
+    let silence = Window(from: last.at, to: lastAt - clients.longestPause)
+    guard let earlier = clients.writesSucceeded.last(upTo: last.at - timing.lateRound), let newest = later.last else {
+      return false
+    }
+    return newest.arrival > earlier.arrival && later.contains { $0.arrival < last.arrival }
+      && later.within(silence).allSatisfy { $0.arrival < last.arrival }
   }
 
   /// Writes on the old primary prove nothing about the new one, nor does a client that has fallen silent.

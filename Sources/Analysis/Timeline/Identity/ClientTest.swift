@@ -187,6 +187,10 @@ struct ClientTest {
     guard let lastGood = gap.lastGood, let end = gap.firstGood,
       !stops.stackStops.contains(where: Window(from: lastGood, to: end).overlaps)
     else { return false }
+    // A pause that begins in the middle of an outage would shorten it.
+    let earlier = stops.outages.within(Window(from: lastGood - Horizon.lately, to: lastGood))
+    let isLate = earlier.contains { $0.certainAt + Slack.step < lastGood && $0.end ?? lastGood > lastGood }
+    guard outsider.speaksPostgres || !isLate else { return false }
     let delay = outsider.speaksPostgres ? PatroniDefaults.ttl : rhythm + Slack.step
     return Self.stops(stops.outages, from: lastGood, to: lastGood + delay).contains { outage in
       outage.end.map { Window(from: $0 - Slack.stamp, to: $0 + ProxyTime.reconnection).contains(end) } ?? false

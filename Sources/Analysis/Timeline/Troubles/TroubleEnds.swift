@@ -98,7 +98,7 @@ struct TroubleEnds {
         .serverProbed
       ) {
         // A server that answers pg_isready has ceased to turn clients away, but may have any other trouble.
-        $0.kind != .serverProbed || $0.state == .accepting && episode.answer.rank == .symptom
+        $0.kind != .serverProbed || $0.state == .accepting && role == .server && episode.answer.rank == .symptom
       }
     case .replication:
       // A standby's heartbeat says nothing about its stream, but without the server's log nothing else would end it.

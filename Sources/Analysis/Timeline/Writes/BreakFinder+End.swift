@@ -12,7 +12,7 @@ extension BreakFinder {
     let listedDown = observations.listing.flatMap { $0.outage == nil ? nil : $0.lastRow }
     let lines: [(link: Link, by: Occurrence?)] = [
       (.server, observations.signOfWrites == nil ? loss ?? listedDown : nil),
-      (.route, emptiedBackend ?? observations.sessionsRefusedByProxy?.first),
+      (.route, emptiedBackend ?? firstRefusedSession),
       (.pooler, observations.attemptsOfStrandedPooler?.first),
     ]
     return lines.compactMap { link, line in
@@ -28,6 +28,15 @@ extension BreakFinder {
     let stop = [.down, .starting, .stopping, .resetting].contains(server?.state) ? server?.began : nil
     let own = [stop, term?.ended].compactMap(\.self).filter { !observations.mayHaveEndedUnseen(since: $0.at) }
     return own.max { $0.at < $1.at }
+  }
+
+  /// Nil while another backend that may be for writes serves its sessions.
+  private var firstRefusedSession: Occurrence? {
+    guard let first = observations.sessionsRefusedByProxy?.first else { return nil }
+    let isServed = observations.occurrences.of(.proxySessionEnded, in: Window(from: first.at, to: nil)).contains {
+      $0.isServed && $0[.backend] != first[.backend] && !ProxyHistory.isForReads($0[.backend] ?? "")
+    }
+    return isServed ? nil : first
   }
 
   private var emptiedBackend: Occurrence? {

@@ -52,7 +52,7 @@ extension Observations {
   }
 
   /// Whether a successor has the lock, and the end of its promotion may be in lines that are missing here.
-  private func mayBePromoted(after loss: Instant) -> Bool {
+  func mayBePromoted(after loss: Instant) -> Bool {
     guard let term = leadership.terms.last, term.from > loss, term.ended == nil else { return false }
     guard let server = servers[term.member], let last = server.spans.last else { return true }
     guard last.state == .promoting else { return [.unknown, .recovery, .primary].contains(last.state) }
@@ -61,7 +61,13 @@ extension Observations {
 
   /// One member's log does not show that another one has taken over, unless it reads the lock.
   private func wouldShowTakeover(after loss: Instant) -> Bool {
-    lastAt < loss + timing.ttl || agents.values.count { !$0.signs.isEmpty } != 1 || !store.storeSources.isEmpty
+    // A former primary that streams has found another server to follow.
+    if let only = directory.members.filter(isHeard).only, servers[only]?.writableSpans.isEmpty == false,
+      hasStartedStream(on: only, in: Window(from: loss, to: nil))
+    {
+      return false
+    }
+    return lastAt < loss + timing.ttl || agents.values.count { !$0.signs.isEmpty } != 1 || !store.storeSources.isEmpty
       || !proxies.withoutServer.isEmpty || isLeaderRead(after: loss)
   }
 

@@ -47,6 +47,11 @@ package struct WriteOutage: Hashable, Sendable, Timed {
   private func lastSign(of part: LinkBreak, in observations: Observations) -> Instant {
     guard let line = part.by else { return observations.lastAt }
     if observations.coverage.routine.isSearchResult { return line.at }
+    if part.link == .server, observations.mayBePromoted(after: part.window.from),
+      let term = observations.leadership.terms.last
+    {
+      return term.from
+    }
     // A client that has fallen silent may wait, or its lines and those of the link may have been cut off together.
     let hasStopped = line.member.flatMap { observations.agents[$0]?.track.last } == .stopped
     if client != nil, !hasStopped, let heard = observations.coverage.times(of: line.source).last,
