@@ -24,13 +24,13 @@ let algorithms: [Target.Dependency] = [
 ]
 
 /// `path` is below `Sources`, and ends in the module's name.
-func module(_ path: String, on dependencies: [Target.Dependency] = [], embedding files: [String] = []) -> Target {
+func module(_ path: String, on dependencies: [Target.Dependency] = [], embedsFiles: Bool = false) -> Target {
   .target(
     name: String(path.split(separator: "/").last ?? ""),
     dependencies: dependencies,
     path: "Sources/\(path)",
-    resources: files.map { .embedInCode($0) },
-    swiftSettings: settings
+    swiftSettings: settings,
+    plugins: embedsFiles ? ["EmbedFilesPlugin"] : []
   )
 }
 
@@ -125,29 +125,14 @@ let package = Package(
     module("Analysis/Analyzer", on: ["Reading", "BundledParsers", "Configuration", "Remediation"]),
 
     // MARK: Remote: logs and answers from other machines
-    module(
-      "Remote/HostAccess",
-      on: ["Reading", "Secrets", "WebClient"],
-      embedding: ["privileges.sh", "collect.sh", "secrets.sh"]
-    ),
+    module("Remote/HostAccess", on: ["Reading", "Secrets", "WebClient"], embedsFiles: true),
     module("Remote/DockerAccess", on: ["Configuration", "HostAccess"]),
     module("Remote/LogStores", on: ["Hashing", "Analyzer", "WebClient"]),
     module("Remote/Postgres", on: ["Platform"]),
-    module(
-      "Remote/Probing",
-      on: ["ClusterFacts", "DockerAccess", "Postgres"],
-      embedding: [
-        "survey.sh", "ask.sh", "run-probe.sh", "probe.py", "member.py", "follow_up.py", "wire.py", "libpq_settings.py",
-        "lineage.py", "waldump.py", "wal.py", "tables.py",
-      ].map { "Inside/Scripts/" + $0 }
-    ),
+    module("Remote/Probing", on: ["ClusterFacts", "DockerAccess", "Postgres"], embedsFiles: true),
 
     // MARK: Output: for people, scripts and agents
-    module(
-      "Output/Reporting",
-      on: ["Hashing", "Configuration", "Remediation"],
-      embedding: ["HTML/Assets/report.css", "HTML/Assets/report.js"]
-    ),
+    module("Output/Reporting", on: ["Hashing", "Configuration", "Remediation"], embedsFiles: true),
     module("Output/Live", on: ["Analyzer", "Reporting", "HostAccess"] + nio),
     module("Output/Monitor", on: ["Reporting", "Postgres"]),
     module("Output/Bundles", on: ["FailscopeKit"]),
@@ -182,6 +167,7 @@ let package = Package(
       dependencies: ["ParserCompiler"],
       path: "Sources/Input/BundleParsersPlugin"
     ),
+    .plugin(name: "EmbedFilesPlugin", capability: .buildTool(), path: "Sources/Support/EmbedFilesPlugin"),
 
     // MARK: Tests
     tests(of: "Analyzer"),

@@ -15,8 +15,8 @@ public enum HostScript {
 
   static func text(_ task: String, _ variables: [String: String], adding more: String = "") -> String {
     let values = variables.map { "\($0)='\(escaped($1))'\n" }.sorted().joined()
-    let files = [PackageResources.privileges_sh, PackageResources.collect_sh, PackageResources.secrets_sh]
-    let functions = String(decoding: Array(files.joined(separator: [0x0A])), as: UTF8.self)
+    let files = [EmbeddedFiles.privileges_sh, EmbeddedFiles.collect_sh, EmbeddedFiles.secrets_sh]
+    let functions = files.joined(separator: "\n")
     let rule = SecretRule.lists.map { ([$0.name] + $0.words).joined(separator: " ") }.joined(separator: "\n")
     return "#!/bin/sh\n\(values)secret_rule='\(rule)'\n\(functions)\(more)\nmain \(task) < /dev/null\n"
   }

@@ -5,26 +5,24 @@ enum ProbeProgram {
   case member, followUp, lineage, wal, tables
 
   /// In the order of their imports; the last has the round.
-  private var modules: [(name: String, source: [UInt8])] {
-    let own: [(name: String, source: [UInt8])] =
+  private var modules: [(name: String, source: String)] {
+    let own: [(name: String, source: String)] =
       switch self {
-      case .member: [("member", PackageResources.member_py)]
+      case .member: [("member", EmbeddedFiles.member_py)]
       case .followUp:
         [
-          ("wire", PackageResources.wire_py), ("libpq_settings", PackageResources.libpq_settings_py),
-          ("follow_up", PackageResources.follow_up_py),
+          ("wire", EmbeddedFiles.wire_py), ("libpq_settings", EmbeddedFiles.libpq_settings_py),
+          ("follow_up", EmbeddedFiles.follow_up_py),
         ]
-      case .lineage: [("lineage", PackageResources.lineage_py)]
-      case .wal: [("waldump", PackageResources.waldump_py), ("wal", PackageResources.wal_py)]
-      case .tables: [("tables", PackageResources.tables_py)]
+      case .lineage: [("lineage", EmbeddedFiles.lineage_py)]
+      case .wal: [("waldump", EmbeddedFiles.waldump_py), ("wal", EmbeddedFiles.wal_py)]
+      case .tables: [("tables", EmbeddedFiles.tables_py)]
       }
-    return [("probe", PackageResources.probe_py)] + own
+    return [("probe", EmbeddedFiles.probe_py)] + own
   }
 
   func text(asking request: JSONValue) -> String {
-    let sources = modules.map {
-      JSONValue.array([.string($0.name), .string(String(decoding: $0.source, as: UTF8.self))])
-    }
+    let sources = modules.map { JSONValue.array([.string($0.name), .string($0.source)]) }
     // `python -` searches the working folder for modules, and the probe enters Patroni's, which others may share.
     return """
       import sys

@@ -17,10 +17,7 @@ struct Questions {
       "master_start_timeout", "host", "port",
     ]
 
-  static let functions: String = String(
-    decoding: PackageResources.survey_sh + PackageResources.ask_sh + PackageResources.run_probe_sh,
-    as: UTF8.self
-  )
+  static let functions: String = EmbeddedFiles.survey_sh + EmbeddedFiles.ask_sh + EmbeddedFiles.run_probe_sh
 
   func survey(of site: Site) -> ScriptRun? { site.address.map { run("survey", at: $0, of: site, [:]) } }
 
