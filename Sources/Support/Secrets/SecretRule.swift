@@ -8,7 +8,7 @@ public enum SecretRule {
   /// A name with one of these anywhere is that of a secret.
   public static let secretWords: [StaticString] = [
     "password", "passphrase", "passwd", "passcode", "pwd", "secret", "token", "api_key", "api-key", "apikey",
-    "access_key", "authorization",
+    "access_key", "authorization", "cookie",
   ]
   /// These count only at the end of a name, as too many other words contain them.
   public static let secretEndings: [StaticString] = [

@@ -31,6 +31,15 @@ struct SecretTests {
       "postgres%253A%252F%252Fapp%253As3cr3t%2540pg1", "dsn=host%3Dpg1%20password%3Ds3cr3t", "a%3Ab_password=s3cr3t",
       "found .pgpass:1:db1:5432:shop:app:s3cr3t",
       #"{"password" : "s3cr3t"}"#,
+      "sent Cookie: theme=dark; grafana_session=s3cr3t", "Set-Cookie: id=s3cr3t; HttpOnly",
+      "headers={'Cookie': 'theme=dark; id=s3cr3t'}", "curl --cookie id=s3cr3t http://pg1",
+      "rejected eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJzYSJ9.s3cr3t-x_y as expired",
+      "fetch with ghp_s3cr3t0123456789abcdefghij was denied", "using hvs.CAESIs3cr3t0123456789 for vault",
+      "redis-cli -h cache -a s3cr3t set primary pg2", "['redis-cli', '-a', 's3cr3t', 'ping']",
+      "redis-cli -u redis://app:s3cr3t@cache -a s3cr3t", "mysql -uroot -ps3cr3t -e x", "['mysqldump', '-ps3cr3t']",
+      "auth_data=[('digest', 'patroni:s3cr3t')]", "addauth digest patroni:s3cr3t",
+      "+ echo postgres:s3cr3t | chpasswd", "echo 'postgres:s3 cr3t' | sudo chpasswd", "psql -v pw=s3cr3t -f roles.sql",
+      "auth_pass s3cr3t", "auth_pass = s3cr3t",
       "ALTER ROLE app PASSWORD 's3cr3t'", "CREATE USER app WITH PASSWORD E's3\\'cr3t'",
     ]
   )
@@ -111,6 +120,8 @@ struct SecretTests {
       "GET http://etcd:2379/v2/keys/service/shop/leader", "https://s3.example/wal/00000001000000000000002A.lz4",
       "https://10.0.0.1/api/v1/namespaces/db/pods/shop-pooler-7d9f8b6c5d-x2x4z?labelSelector=app%3Dspilo",
       "10.0.0.1:5432:shop:app:LOG:  ready", "2001:5432:0:1:2:3:4:5", "pg1:5432: connection refused",
+      "rsync -a /data pg1:/data", "psql -p5432 -h pg1", "mysql -P3306 -p shop", "Digest: sha256:0123456789abcdef",
+      "redis-cli ping; cp -a data copy", "possible SYN flooding on port 5432. Sending cookies.", "ghp_short eyJ.a",
       "pg_basebackup --no-password pg1", "GET http://pg1:8008/a@b",
       "GET http://pg1:8008/patroni (timed out)", "checkpoint complete: wrote 5 buffers (0.0%)",
     ]

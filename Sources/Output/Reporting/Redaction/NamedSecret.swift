@@ -179,7 +179,8 @@ struct NamedSecret {
 
   private func bareValue(from start: Int) -> Range<Int> {
     if text.has("[hidden]", at: start) { return start..<start }
-    if text.has("authorization", at: keyword.lowerBound) {
+    // The values of these headers have blanks.
+    if text.has("authorization", at: keyword.lowerBound) || text.has("cookie:", at: keyword.lowerBound) {
       let first = text.has("[", at: start) ? start + 1 : start
       return text.has("[hidden]", at: first) ? first..<first : first..<text.upTo(Array("\"'\n]}".utf8), from: first)
     }

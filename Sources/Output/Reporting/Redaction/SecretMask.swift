@@ -39,7 +39,7 @@ struct SecretMask: Mask {
   static let keywords: [StaticString] = Array(
     [
       SecretRule.secretWords, SecretRule.secretEndings, SecretRule.commandEndings, leads, phrases, commandLeads,
-      conditions, pathLeads, passfileLeads, encodedSigns,
+      conditions, pathLeads, passfileLeads, encodedSigns, formLeads,
       loginOptions, ["://", "scram-sha-256$", "md5"],
     ]
     .joined()
@@ -51,7 +51,8 @@ struct SecretMask: Mask {
     }
     if let option = loginOptions.first(where: { text.has($0, at: index) }), !text.followsWord(index) {
       let login = text.value(from: text.skippingBlanks(from: index + option.utf8CodeUnitCount))
-      return login.prefix(maxKeyLength).first { text[$0] == .colon }.map { $0 + 1..<login.upperBound }
+      guard let colon = login.prefix(maxKeyLength).first(where: { text[$0] == .colon }) else { return nil }
+      return text.has("[hidden]", at: colon + 1) ? nil : colon + 1..<login.upperBound
     }
     if let lead = leads.first(where: { text.has($0, at: index) }) {
       return text.value(from: index + lead.utf8CodeUnitCount)
@@ -60,6 +61,7 @@ struct SecretMask: Mask {
       text[index] == .colon
       ? token(ofAddressIn: text, at: index) ?? password(ofAddressIn: text, at: index) : hash(in: text, at: index)
     return known ?? token(inPathOf: text, at: index) ?? password(ofPassfileEntryIn: text, at: index)
+      ?? secret(ofKnownFormIn: text, at: index)
   }
 
   /// Those of curl, in a command or in a list of arguments.
