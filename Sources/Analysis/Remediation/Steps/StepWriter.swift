@@ -121,8 +121,8 @@ struct StepWriter {
   private func sentence(for condition: Condition) -> String? {
     switch condition {
     // The risk of a step for that member has just named its writes.
-    case .copyIsConsidered(step.member): "To keep those, copy its data first (see --full)."
-    case .copyIsConsidered(let name): "To keep writes that only \(name) has, copy its data first (see --full)."
+    case .copyIsConsidered(step.member): "To keep those, copy its data first."
+    case .copyIsConsidered(let name): "To keep writes that only \(name) has, copy its data first."
     case .precaution(let instruction): instruction.capitalised + "."
     default: nil
     }

@@ -22,7 +22,7 @@ struct HTMLReport {
   var page: String {
     let summary = Summary(report)
     return HTMLText.page(
-      title: (report.incidents.count == 1 ? "" : "failscope: ") + summary.subject,
+      title: summary.subject,
       body: """
         <a class="skip" href="#main">Skip to the report</a>
         \(header(summary))
@@ -60,11 +60,12 @@ struct HTMLReport {
     let name = report.cluster.name.map { " of cluster \(HTMLText.code($0))" } ?? ""
     let status = report.verdict.status
     let badge = HTMLText.badge(summary.word?.lowercased() ?? status.rawValue, status.style)
+    let state = summary.stateBelowSubject.map { "<p>\(HTMLText.escaped($0))</p>" } ?? ""
     return """
       <header>
       <p class="soft">Incident report\(name)</p>
-      <h1>\(badge) \(HTMLText.escaped(summary.title))</h1>
-      \(overview)
+      <h1>\(badge) \(HTMLText.escaped(summary.subject))</h1>
+      \(state)\(overview)
       </header>
       """
   }
@@ -86,7 +87,7 @@ struct HTMLReport {
       HTMLIncident(incident: incident, number: number, report: report, events: events, timelines: timelines).markup
     }
     let rest = report.incidents.count - shown.count
-    let note = rest > 0 ? "<p>\(countText(rest, "more incident")): see the JSON report.</p>" : ""
+    let note = rest > 0 ? "<p>\(countText(rest, "more incident")) left out for length.</p>" : ""
     let others = report.sections.filter { !$0.isEmpty }.map {
       HTMLText.section($0, level: 2, isOpen: $0.importance == .answers || report.incidents.isEmpty)
     }

@@ -65,7 +65,7 @@ enum HTMLText {
   static func evidence(_ lines: [Evidence], limit: Int) -> String {
     guard !lines.isEmpty else { return "" }
     let rows = lines.prefix(limit).map { "\(link($0))  \(escaped($0.text, limit: 1_000))" }
-    let rest = lines.count > limit ? "\n… \(lines.count - limit) more in the JSON report" : ""
+    let rest = lines.count > limit ? "\n… \(lines.count - limit) more" : ""
     return "<pre tabindex=\"0\">\(rows.joined(separator: "\n"))\(rest)</pre>"
   }
 

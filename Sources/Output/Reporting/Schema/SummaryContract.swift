@@ -4,8 +4,8 @@ let summaryContract = """
     schema schema
     cluster text?
     status VerdictStatus: The state at the end of the log
-    title text
-    now text: That state in words
+    title text: For a list of tickets; at most 100 characters
+    now text: The state at the end of the log, in words
     zone text: The time zone of times in sentences
     incidents [incident]: The most important one and the latest, in time order
     omitted_incidents count
@@ -40,6 +40,7 @@ let summaryContract = """
     text text?: null where the primary was never in question
     lower count?+: The fewest lost writes
     upper count?+: The most lost writes
+    scope LostWritesScope?+: Whose writes were counted; null if nobody's were
   phase: A phase that belongs to a moment of the timeline
     name PhaseName
     from instant?

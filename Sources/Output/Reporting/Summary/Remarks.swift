@@ -121,7 +121,7 @@ struct Remarks {
       rows += lines.rows(.also, line).map { $0.past(if: isPast(line) && advice.isEmpty) } + advice
     }
     guard others.count > Self.most else { return }
-    let more = "The full report has \(countText(others.count - Self.most, "more line")) worth checking."
+    let more = "The log has \(countText(others.count - Self.most, "more line")) worth checking."
     rows.append(Answer(.also, more, style: .faint).past(if: others.count { !isPast($0) } <= Self.most))
   }
 

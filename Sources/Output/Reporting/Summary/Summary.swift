@@ -7,13 +7,30 @@ struct Summary {
   struct Step {
     let remedy: Remedy
     let brief: Remedy.Brief
+    /// The copy of the data that the step leaves to the user's choice.
+    var copy: Remedy?
     /// Whether it comes with its cautions and commands; one is never shown without the other.
     var isWhole = true
 
     var isUrgent: Bool { remedy.urgency == .now || remedy.code == .restoreDCSMember }
 
     func entry(_ lead: String) -> Entry {
-      isWhole ? brief.entry(lead) : Entry(lead: lead, text: remedy.summary + " (--full shows how)")
+      guard isWhole else { return Entry(lead: lead, text: remedy.summary) }
+      var pointing = brief
+      if copy != nil { pointing.text = "\(brief.text.dropLast()) (see --full)." }
+      return pointing.entry(lead)
+    }
+
+    /// The receiver of a ticket has no full report.
+    func entryForTicket(_ lead: String) -> Entry {
+      guard isWhole else { return Entry(lead: lead, text: remedy.summary + " Its commands are left out for length.") }
+      var entry = brief.entry(lead)
+      guard let copying = copy?.forPeople, !copying.command.isEmpty else { return entry }
+      let hints = copying.hints.filter { !brief.hints.contains($0) }
+      entry.commands =
+        [CommandPassage(lead: (hints + ["To copy the data:"]).joined(separator: " "), copying.command)]
+        + entry.commands.map { CommandPassage(lead: "Then:", $0.lines) }
+      return entry
     }
   }
 
@@ -44,7 +61,11 @@ struct Summary {
     let opensWithState = isAsked || report.incidents.count != 1 || !state.explained
     self.report = report
     self.opensWithState = opensWithState
-    steps = zip(report.shownSteps, report.shownSteps.briefs).map { Step(remedy: $0, brief: $1) }
+    let (shown, all) = (report.shownSteps, report.stepsWithCopies)
+    steps = zip(shown, shown.briefs).map { remedy, brief in
+      let previous = all.prefix { $0 != remedy }.last
+      return Step(remedy: remedy, brief: brief, copy: previous.flatMap { shown.contains($0) ? nil : $0 })
+    }
     main = report.mainIncidentIndex.map {
       IncidentSummary(
         at: $0,
@@ -83,9 +104,6 @@ struct Summary {
 
   /// What works by the answers of the cluster; nil if it was not asked.
   var now: Answer? { report.verdict.asked.flatMap { _ in report.verdictParts.service }.map { Answer(.now, $0) } }
-
-  /// The title for a list of tickets, where the state alone would not say what happened.
-  var subject: String { opensWithState ? (main.map { "\($0.title). " } ?? "") + title : title }
 
   /// In place of the status, where that is unknown and the lines still tell something.
   var word: String? { report.bearing?.rawValue.uppercased() }

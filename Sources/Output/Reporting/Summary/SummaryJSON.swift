@@ -35,7 +35,7 @@ private struct SummaryDocument {
     let incidents = numbers.map { number in
       summary.main.flatMap { $0.number == number ? $0 : nil } ?? IncidentSummary(at: number - 1, in: report)
     }
-    let now = report.incidents.count == 1 ? report.verdict.parts?.title ?? report.verdict.state : nil
+    let now = report.incidents.isEmpty ? nil : report.verdict.parts?.title ?? report.verdict.state
     let notes =
       summary.remarks.map(\.sentence)
       + [
@@ -46,7 +46,7 @@ private struct SummaryDocument {
     return [
       "schema": .string(ReportSchema.summaryIdentifier), "cluster": text(report.cluster.name),
       "status": .string(report.verdict.status.rawValue),
-      "title": .visible(summary.subject, limit: max(textLimit, hasCommands ? 200 : 0)),
+      "title": .visible(summary.subject, limit: max(textLimit, hasCommands ? Summary.longestSubject : 0)),
       "now": text(now ?? report.verdict.headline), "zone": .string(zoneName),
       "incidents": .array(incidents.map(value)), "omitted_incidents": .integer(report.incidents.count - numbers.count),
       "next_steps": .array(summary.steps.map(value)), "omitted_steps": .integer(summary.omittedSteps),
@@ -79,6 +79,7 @@ private struct SummaryDocument {
         "text": text(incident.concernsData ? Answers.loss(in: incident) : nil),
         "lower": impact.lostWrites.lower.map(JSONValue.integer) ?? .null,
         "upper": impact.lostWrites.upper.map(JSONValue.integer) ?? .null,
+        "scope": impact.lostWrites.countedScope.map { .string($0.rawValue) } ?? .null,
       ],
       "dual_primary": .string(impact.dualPrimary.rawValue), "why_so_long": text(summary.answer(.waits)),
       "phases": .array(phases),
@@ -107,6 +108,15 @@ private struct SummaryDocument {
   private func number(_ value: Double?) -> JSONValue { value.map(JSONValue.number) ?? .null }
 
   private func instant(_ at: Instant?) -> JSONValue { at.flatMap { $0.isDated ? .string($0.rfc3339) : nil } ?? .null }
+}
+
+extension LostWrites {
+  /// The old primary's WAL has the commits of all clients, and a client's log only its own.
+  fileprivate var countedScope: Scope? {
+    if let scope { return scope }
+    if wal?.hasCommits != nil { return .allClients }
+    return ofLoggedClients == nil ? nil : .loggedClients
+  }
 }
 
 extension Summary.Step {

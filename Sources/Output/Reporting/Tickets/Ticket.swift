@@ -53,7 +53,7 @@ struct Ticket<Markup: TicketMarkup> {
       var length = 0
       while length < excess + 100, let last = rows.popLast() { length += Markup.length(of: last) + 1 }
       let rest = rows.isEmpty ? name : "\(name), \(countText(self.rows.count - rows.count, "more row"))"
-      let note = Markup.emphasised("\(rest): left out for length, see the JSON report.")
+      let note = Markup.emphasised("\(rest): left out for length.")
       return rows.isEmpty ? note : markup(rows) + "\n\n" + note
     }
   }

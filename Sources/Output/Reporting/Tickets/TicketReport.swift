@@ -23,21 +23,23 @@ extension Ticket {
   init(_ report: Report, isComment: Bool = false) {
     self.init()
     let isWanted = { (section: Section) in !isComment || [.answers, .advice].contains(section.importance) }
+    let summary = Summary(report)
+    head(of: summary)
     let level = report.incidents.count == 1 ? 1 : 2
-    if level > 1 { head(of: report) }
     var advice: Set<[String]> = []
     for (rank, (number, incident)) in report.incidentsByImportance.prefix(maxTicketIncidents).enumerated() {
       let own = incident.withoutRepeated(&advice).sections(in: report, isMain: rank == 0)
       let sections = (own + [.evidence(incident.allEvidence)]).filter(isWanted)
       if rank == 0 {
-        add(IncidentSummary(at: number - 1, in: report, beforeSteps: !report.steps.isEmpty), level: level)
+        let main = IncidentSummary(at: number - 1, in: report, beforeSteps: !report.steps.isEmpty)
+        add(main, isTitled: summary.titlesIncident)
         add(sections, level: level + 1, fold: isComment ? "More advice" : "All phases, evidence and advice")
         if level > 1 { overview(of: report) }
       } else {
         // Jira cannot show a fold inside another.
         let fold = Markup.fold("Incident \(number), \(incident.status.rawValue)")
         add(fold.begin)
-        add(IncidentSummary(at: number - 1, in: report), level: level)
+        add(IncidentSummary(at: number - 1, in: report), isTitled: true)
         for section in sections { add(section, level: level + 1) }
         add(fold.end)
       }
@@ -50,19 +52,18 @@ extension Ticket {
     add(Markup.emphasised("\(name): \(report.input.linesText). Times are \(zoneName)."))
   }
 
-  private mutating func head(of report: Report, word: String? = nil, saying title: String? = nil) {
-    let worst =
-      report.incidents.last(where: \.impact.isDataHarmed).map { ", among them: " + Markup.prose($0.title) } ?? ""
-    add(Markup.heading(report.incidents.isEmpty ? "State of the cluster" : "Incidents" + worst, level: 1))
-    let verdict = Markup.strong(word ?? report.verdict.status.rawValue.uppercased())
-    add("\(verdict): \(Markup.prose(title ?? report.verdict.headline))")
+  private mutating func head(of summary: Summary) {
+    add(Markup.heading(Markup.prose(summary.subject), level: 1))
+    guard summary.opensWithState else { return }
+    let verdict = Markup.strong(summary.word ?? summary.report.verdict.status.rawValue.uppercased())
+    add(verdict + (summary.stateBelowSubject.map { ": " + Markup.prose($0) } ?? ""))
   }
 
   private mutating func overview(of report: Report) {
     // A table of hundreds of incidents must not take the room of the commands.
     add(Section(title: report.overview.title, importance: .causes, blocks: report.overview.blocks), level: 2)
     let isCut = report.incidents.count > maxTicketIncidents
-    let cut = isCut ? "This ticket describes \(maxTicketIncidents) of them; the JSON report has all. " : ""
+    let cut = isCut ? "This ticket describes \(maxTicketIncidents) of them. " : ""
     add(Markup.emphasised(cut + "Later steps that several incidents have in common are listed once."))
   }
 
@@ -70,10 +71,10 @@ extension Ticket {
   init(_ summary: Summary) {
     self.init()
     let report = summary.report
-    if summary.opensWithState { head(of: report, word: summary.word, saying: summary.title) }
-    if let main = summary.main { add(main, level: summary.opensWithState ? 2 : 1) }
+    head(of: summary)
+    if let main = summary.main { add(main, isTitled: summary.titlesIncident) }
     add(summary.remarks + [summary.missing?.answer].compactMap(\.self))
-    let steps = summary.steps.enumerated().map { $1.entry("Step \($0 + 1)") }
+    let steps = summary.steps.enumerated().map { $1.entryForTicket("Step \($0 + 1)") }
     let rest = Block.text(restText(summary.omittedSteps, "more step"))
     add(Section(title: summary.stepsTitle, importance: .answers, blocks: [.entries(steps), rest]), level: 2)
     if report.incidents.count > 1 {
@@ -88,9 +89,9 @@ extension Ticket {
     return Ticket(Summary(report).squeezed { Ticket($0).text.utf8.count <= Summary.maxBytes }).text
   }
 
-  private mutating func add(_ summary: IncidentSummary, level: Int) {
+  private mutating func add(_ summary: IncidentSummary, isTitled: Bool) {
     let incident = summary.incident
-    add(Markup.heading(Markup.prose(summary.title, limit: 400), level: level))
+    if isTitled { add(Markup.heading(Markup.prose(summary.title, limit: 400), level: 2)) }
     let levels = "\(incident.severity.rawValue), \(incident.status.rawValue)"
     let labels = summary.store.label(incident.labels)
     add("\(Markup.strong(levels)), \(Markup.prose(labels)) \(Markup.code(incident.id, limit: 200))")
@@ -110,6 +111,11 @@ extension Ticket {
     add(Markup.prompt("Who does what until when?"))
     add(Markup.task(""))
   }
+}
+
+extension Summary {
+  /// Whether the explained incident needs a heading besides the ticket's.
+  fileprivate var titlesIncident: Bool { main?.title != subject }
 }
 
 extension Incident {

@@ -69,11 +69,11 @@ extension Ticket {
       .filter { !$0.isEmpty }.joined(separator: "\n\n")
   }
 
-  /// Commands to copy; one that is too long is replaced by a pointer to the JSON report.
+  /// Commands to copy; one that is too long is left out, since a part of it could do something else.
   private static func commands(_ commands: [String]) -> String {
     let lines = commands.map { command in
       let length = command.utf8.count
-      return length <= 2_000 ? command : "# a command of \(bytesText(length)) is in the JSON report"
+      return length <= 2_000 ? command : "# a command of \(bytesText(length)) is left out for length"
     }
     return lines.isEmpty ? "" : Markup.block(lines, language: "sh")
   }
