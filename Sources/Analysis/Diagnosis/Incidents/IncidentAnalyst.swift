@@ -88,17 +88,23 @@ struct IncidentAnalyst: Sendable {
     impact.lostWrites.explanation = "The log does not show whether another member took over."
   }
 
+  /// The longest write outages of a planned change that are not critical, in seconds.
+  private static let plannedFailure = 5.0
+  private static let plannedWait = 60.0
+
   private func severity(_ impact: Impact, _ cause: RootCauseCode) -> Severity {
+    if impact.isDataHarmed || impact.isLossSuspected || facts.kind == .bootstrapFailure { return .critical }
+    if facts.kind == .switchover || cause == .operatorRestart {
+      let seconds = impact.secondsWithoutWrites ?? 0
+      guard (impact.failedWrites ?? 0) > 0 else { return seconds > Self.plannedWait ? .critical : .info }
+      return seconds > Self.plannedFailure ? .critical : .warning
+    }
     let isFailing = facts.status == .ongoing && facts.draft.has(.routing) && facts.writesAtEnd == .fail
     // Where clients log, their next attempt decides.
     let isAwaited = facts.draft.outages.only.map {
       $0.client == nil && facts.observations.clients.areThere(in: $0.window)
     }
     let failed = (impact.failedWrites ?? 0) > 0 || impact.writeOutage != nil && isAwaited != true || isFailing
-    if facts.kind == .bootstrapFailure { return .critical }
-    if facts.kind == .switchover || cause == .operatorRestart {
-      return (impact.failedWrites ?? 0) > 0 ? .critical : .info
-    }
     return failed ? .critical : .warning
   }
 }

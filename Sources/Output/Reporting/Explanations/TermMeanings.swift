@@ -127,7 +127,8 @@ let terms: Glossary = """
     Follow the first step of the report.
     See ongoing
   critical: Writes failed, or data is in danger
-    The highest severity of incidents and findings.
+    The highest severity of incidents and findings. A planned switchover or restart is critical only if it endangers
+    data, if writes fail for more than 5 s, or if clients wait for more than 60 s.
     See warning, info
   warning: Redundancy or the way to the primary was affected
     The middle severity of incidents and findings: clients may notice nothing, but somebody should look at it soon.
