@@ -69,8 +69,7 @@ struct OpenQuestions {
     let cause =
       incident.rootCause.code == .unknown
       ? "why \(member) was lost"
-      : "what caused the trouble on \(member) (the reported cause is only "
-        + "\(Int((incident.rootCause.confidence * 100).rounded())) % sure)"
+      : "whether the reported cause of \(member)'s failure is right"
     return [
       isSettled ? nil : "whether \(member) stayed primary after \(fault.timeOfDay)",
       question,

@@ -10,9 +10,9 @@ let terms: Glossary = """
     it means and what to do.
   evidence: The log lines that prove a statement
     pg2:57 is line 57 of the log pg2. With --format json, the report has all lines.
-  confidence: How sure failscope is, in percent
-    92 % sure means that the log supports this explanation well and others badly. It is an estimate from the evidence,
-    not a measured frequency.
+  confidence: How well the log supports a cause or a finding
+    "Very likely" is a score of at least 0.9 in the JSON report, "likely" one of at least 0.7, and "uncertain" a lower
+    one. The score is an estimate from the evidence, not a measured frequency.
     See unknown
   root_cause: The event with which an incident began
     failscope names the one that the log supports best, and says how sure it is.
@@ -376,7 +376,7 @@ let synonyms: [String: [String]] = [
   "archiving": ["archive_command", "restore_command"],
   "base_backup": ["pg_basebackup"],
   "checkpoint": ["checkpoint_timeout", "max_wal_size"],
-  "confidence": ["sure"],
+  "confidence": ["sure", "likely", "very_likely", "uncertain"],
   "confirmed_write": ["acknowledged_write"],
   "data_directory": ["data_dir", "pgdata"],
   "data_loss": ["data_lost"],

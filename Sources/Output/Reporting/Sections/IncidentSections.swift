@@ -52,7 +52,8 @@ extension Incident {
   var whatIfSection: Section {
     let rows = (whatIf?.segments ?? []).map { segment in
       let length = durationText(segment.duration, minimum: segment.minimum, maximum: segment.maximum)
-      return [segment.recorded.map { durationText($0) } ?? "-", length, segment.waitingFor, segment.explanation]
+      let was = segment.recorded.map { durationText($0) } ?? "-"
+      return [was, length, segment.waitingFor, was == length ? "unchanged" : segment.explanation]
     }
     let broken = (whatIf?.violations ?? []).map { Entry(lead: "broken rule", style: .warning, text: $0) }
     let unanswered = (whatIf?.unanswered ?? []).map { Entry(lead: "note", text: $0) }
@@ -175,9 +176,8 @@ extension Incident {
     if !found.isEmpty {
       worse.append(Entry(lead: "made worse by", title: found.map { store.words(of: $0.code.rawValue) }.list()))
     }
-    let rejected = rootCause.alternatives.map { other in
-      let title = "\(store.words(of: other.code.rawValue)), \(percentText(other.confidence)) sure"
-      return Entry(lead: "less likely", title: title, text: other.rejectedBecause)
+    let rejected = rootCause.alternatives.map {
+      Entry(lead: "less likely", title: store.words(of: $0.code.rawValue), text: $0.rejectedBecause)
     }
     return Section(title: "Root cause", importance: .causes, blocks: [.entries([cause] + worse + rejected)])
   }

@@ -77,6 +77,8 @@ struct Entry {
   var citations: [Evidence] = []
   /// Whether it is something to do.
   var isStep = false
+  /// What stands for the whole entry in a format that cannot fold it.
+  var gist: String?
   /// The entry's position within the outage, from 0 to 1, for formats that draw it.
   var span: (from: Double, to: Double)?
 
@@ -101,7 +103,7 @@ extension Section {
     let sorted = Severity.allCases.flatMap { severity in findings.filter { $0.severity == severity } }
     let entries = sorted.map { finding in
       let place = finding.member.map { " on \($0)" } ?? ""
-      let doubt = finding.confidence < 0.895 ? " (\(percentText(finding.confidence)) sure)" : ""
+      let doubt = finding.confidence < 0.895 ? " (\(certaintyText(finding.confidence)))" : ""
       return Entry(
         lead: finding.severity.rawValue,
         style: finding.severity.style,
@@ -126,7 +128,8 @@ extension Section {
         commands: CommandPassage.all(in: remedy.commands),
         checks: remedy.verify,
         note: "\(reason)More: failscope explain \(remedy.code.rawValue)",
-        isStep: true
+        isStep: true,
+        gist: remedy.urgency == .later ? "\(remedy.summary) (failscope explain \(remedy.code.rawValue))" : nil
       )
     }
     let note = "failscope runs none of these commands"

@@ -119,15 +119,15 @@ extension RootCause {
   /// False if all it says is that the cause is not known.
   var isTelling: Bool { code != .unknown || !evidence.isEmpty }
 
-  /// The cause in a line: `container stopped on pg1, 93 % sure`, or the most likely one if none is certain enough.
+  /// The cause in a line: `container stopped on pg1 (very likely)`, or the most likely one if none is certain enough.
   public var headline: String { headline(naming: { words(of: $0.rawValue) }) }
 
   func headline(naming name: (RootCauseCode) -> String) -> String {
     guard code == .unknown else {
-      return "\(name(code))\(member.map { " on \($0)" } ?? ""), \(percentText(confidence)) sure"
+      return "\(name(code))\(member.map { " on \($0)" } ?? "") (\(certaintyText(confidence)))"
     }
     let nearest = alternatives.max { $0.confidence < $1.confidence }
-    return "not known" + (nearest.map { "; most likely \(name($0.code)), \(percentText($0.confidence)) sure" } ?? "")
+    return "not known" + (nearest.map { "; perhaps \(name($0.code))" } ?? "")
   }
 }
 

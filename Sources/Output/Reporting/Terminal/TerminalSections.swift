@@ -22,7 +22,7 @@ extension TerminalPage {
     // Aligns the texts after the labels.
     let column = (entries.map(\.lead.count).max() ?? 0) + 2
     for (index, entry) in entries.enumerated() {
-      if index > 0, entries.haveCommands { blank() }
+      if index > 0, Array(entries[index - 1...index]).haveCommands { blank() }
       self.entry(entry, column: column)
     }
   }

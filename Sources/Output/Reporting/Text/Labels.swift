@@ -76,10 +76,13 @@ extension ZoneOrigin {
   }
 }
 
-/// A share as whole percent: `95 %`.
-func percentText(_ share: Double) -> String {
-  guard share.isFinite, abs(share) < 1000 else { return "? %" }
-  return "\(Int((share * 100).rounded())) %"
+/// A confidence as a word; the scores of rival causes are no probabilities, and can add up to more than 1.
+func certaintyText(_ confidence: Double) -> String {
+  switch confidence {
+  case 0.895...: "very likely"
+  case 0.7...: "likely"
+  default: "uncertain"
+  }
 }
 
 /// What a list leaves out: `and 3 more lines`; empty unless `count` is positive.
