@@ -33,7 +33,7 @@ struct HTMLIncident {
     return """
       <h2>\(HTMLText.escaped(report.title(at: number - 1), limit: 400))</h2>
       <p>\(HTMLText.badge(incident.severity.rawValue, incident.severity.style))\
-      \(HTMLText.badge(incident.status.rawValue, incident.status.style))\(labels)</p>
+      \(HTMLText.badge(incident.status.rawValue, incident.status.style))\(incident.harmBadge ?? "")\(labels)</p>
       """
   }
 
@@ -66,9 +66,13 @@ struct HTMLIncident {
 
   private func answers(_ summary: IncidentSummary) -> String {
     let rows = summary.answers.map { answer in
-      "<dt>\(answer.label)</dt><dd>\(HTMLText.escaped(answer.text)) \(evidence(for: answer.topic).distinct.prefix(3).map(HTMLText.link).joined(separator: " "))</dd>"
+      let text = HTMLText.escaped(answer.text)
+      let isLoss = answer.topic == .loss && incident.harmBadge != nil
+      let links = evidence(for: answer.topic).distinct.prefix(3).map(HTMLText.link).joined(separator: " ")
+      return "<dt>\(answer.label)</dt><dd>\(isLoss ? HTMLText.element("span", ["class": "risk"], text) : text) \(links)</dd>"
     }
-    return "<div class=\"answers \(incident.status.style.rawValue)\"><dl>\n\(rows.joined(separator: "\n"))\n</dl></div>"
+    let style = incident.harmBadge == nil ? incident.status.style : .critical
+    return "<div class=\"answers \(style.rawValue)\"><dl>\n\(rows.joined(separator: "\n"))\n</dl></div>"
   }
 
   private var lanes: String {
@@ -80,5 +84,14 @@ struct HTMLIncident {
     )
     guard !chart.lanes.isEmpty else { return "" }
     return LaneDrawing(chart: chart, identifier: "lanes-\(number)", store: report.store).markup
+  }
+}
+
+extension Incident {
+  /// Nil unless a line points to harm to the data.
+  var harmBadge: String? {
+    if impact.lostWrites.verdict == .confirmed { return HTMLText.badge("writes lost", .critical) }
+    if impact.isLossSuspected { return HTMLText.badge("writes possibly lost", .critical) }
+    return impact.dualPrimary == .proven ? HTMLText.badge("two primaries", .critical) : nil
   }
 }

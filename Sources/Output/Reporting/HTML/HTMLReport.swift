@@ -59,7 +59,9 @@ struct HTMLReport {
   private func header(_ summary: Summary) -> String {
     let name = report.cluster.name.map { " of cluster \(HTMLText.code($0))" } ?? ""
     let status = report.verdict.status
-    let badge = HTMLText.badge(summary.word?.lowercased() ?? status.rawValue, status.style)
+    // A cluster that has recovered can still have lost data.
+    let harm = report.incidents.compactMap(\.harmBadge).distinct.joined()
+    let badge = HTMLText.badge(summary.word?.lowercased() ?? status.rawValue, status.style) + harm
     let state = summary.stateBelowSubject.map { "<p>\(HTMLText.escaped($0))</p>" } ?? ""
     return """
       <header>
@@ -74,11 +76,15 @@ struct HTMLReport {
     guard report.incidents.count > 1 else { return "" }
     let all = report.incidentTable
     let shown = Set(report.incidentsByImportance.prefix(Self.maxIncidents).map { String($0.number) })
-    let rows = all.rows.map { row in
-      let number = shown.contains(row[0]) ? "<a href=\"#incident-\(row[0])\">\(row[0])</a>" : row[0]
-      return [number] + row.dropFirst().map { HTMLText.escaped($0, limit: 300) }
+    // A phone has room for little more than the title.
+    func ordered(_ row: [String]) -> [String] { [row[0]] + row.suffix(1) + row.dropFirst().dropLast() }
+    let rows = zip(all.rows, report.incidents).map { row, incident in
+      var cells = ordered(row).map { HTMLText.escaped($0, limit: 300) }
+      if shown.contains(row[0]) { cells[1] = HTMLText.element("a", ["href": "#incident-\(row[0])"], cells[1]) }
+      if incident.harmBadge != nil { cells[1] = HTMLText.element("span", ["class": "risk"], cells[1]) }
+      return cells
     }
-    return HTMLText.table(Table(titles: all.titles, rows: rows, right: all.right), caption: "All incidents")
+    return HTMLText.table(Table(titles: ordered(all.titles), rows: rows, right: [0, 4]), caption: "All incidents")
   }
 
   private var sections: [String] {

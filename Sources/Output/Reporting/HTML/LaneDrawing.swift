@@ -81,7 +81,7 @@ struct LaneDrawing {
     let list = items.filter(\.isDrawn).map { _, sign, text in
       "<li>\(sign.isEmpty ? "" : "<svg viewBox=\"-12 -8 24 16\" aria-hidden=\"true\">\(sign)</svg>")\(text)</li>"
     }
-    return "<ul class=\"legend\">\(list.joined())</ul>"
+    return "<details><summary>Legend</summary><ul class=\"legend\">\(list.joined())</ul></details>"
   }
 
   // MARK: - Geometry
