@@ -31,7 +31,7 @@ struct DivergedWALTests {
     let answer = "YES. 39 commits exist only on pg1, from 10:00:02 to 10:00:20. They change public.orders (39 inserts)."
     #expect(screen(report).contains(answer), "\(screen(report))")
     #expect(report.plan?.map(\.code).prefix(2) == [.salvageDivergedWrites, .restartMember])
-    #expect(report.plan?.first?.summary == "Copy pg1's data: it has 39 commits that pg2 lacks.")
+    #expect(report.plan?.first?.summary == "Copy pg1's data directory: it has 39 commits that pg2 lacks.")
   }
 
   @Test(arguments: [(1, "an unidentified table"), (2, "at least one unidentified table")])

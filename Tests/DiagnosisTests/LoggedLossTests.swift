@@ -69,7 +69,7 @@ struct LoggedLossTests {
     let client = try #require(failover.lostWrites().ofLoggedClients?.clients.first)
     #expect(client.first?.text.hasSuffix("id=122") == true && client.last?.text.hasSuffix("id=160") == true)
     #expect(try failover.report().plan?.map(\.code) == [.salvageDivergedWrites, .restartMember])
-    #expect(try LossyFailover(lost: 0).screen().contains("None of shop-1's writes. Other clients were not counted."))
+    #expect(try LossyFailover(lost: 0).screen().contains(#"Client "shop-1" lost no writes. Unknown for other"#))
   }
 
   @Test func eachClientHasItsCount() throws {
@@ -112,7 +112,7 @@ struct LoggedLossTests {
 
   @Test func noneOfThisClientBesideDiscardedWAL() throws {
     let screen = try LossyFailover(lost: 0, more: Self.discardedWAL).screen()
-    #expect(screen.contains("None of shop-1's writes, but possibly other clients'."), "\(screen)")
+    #expect(screen.contains(/Possibly\. .*WAL.* Client "shop-1" lost no writes\./), "\(screen)")
   }
 
   @Test func synchronousModeIsNoProofBesideDiscardedCommits() throws {

@@ -206,15 +206,17 @@ private struct StoreSigns {
     var cause = Hypothesis(.networkPartition, member: member, component: "network")
     cause.guess = "the network cut \(member) off"
     let isAlone = affected.isEmpty && isStoreUsed
+    let peers = facts.episode(.silentPeer)
+    let peer = (peers?.about(member) ?? peers?.on(member))?.first
     cause.support(0.6, if: isAlone, by: [own, gaveUp]) {
-      "Only \(member) lost contact with the DCS; \(listText(others)) could still use it."
+      peer == nil
+        ? "Only \(member) lost contact with the DCS; \(listText(others)) could still use it."
+        : "Only \(member) lost contact with the DCS and the other members."
     }
     cause.support(0.45, if: !isAlone && isUsedByNext, by: [own, gaveUp]) {
       "\(member) lost contact with the DCS while another member took the leader lock there."
     }
-    let peers = facts.episode(.silentPeer)
-    let peer = (peers?.about(member) ?? peers?.on(member))?.first
-    cause.support(0.3, by: [peer]) { "The members could not reach each other either." }
+    cause.support(0.3, by: [peer]) { isAlone ? "" : "The members could not reach each other either." }
     cause.refute(0.6, if: quorum != nil && facts.change == nil) { "The DCS had no leader, so no member could use it." }
     cause.refute(0.7, if: fellSilent) { silence }
     return cause

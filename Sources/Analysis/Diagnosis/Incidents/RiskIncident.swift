@@ -37,7 +37,8 @@ extension RiskSpan {
         "the DCS \(verb("lacks", "lacked")) its member \(name)", "losing another one may stop the cluster",
         .dcsUnreachable
       )
-    case .dcsContact: ("the DCS \(be) out of reach for \(name)", "it cannot lead", .dcsUnreachable)
+    case .dcsContact:
+      ("member \(name) \(verb("cannot", "could not")) reach the DCS", "it cannot be promoted", .dcsUnreachable)
     case .route:
       (
         "the proxy \(verb("has not seen", "did not see")) \(name) come back",

@@ -25,8 +25,6 @@ struct DataCopy {
     let isContainerStopped = member.isHalted || place.isDocker && member.condition == .primary
     guard isContainerStopped else {
       commands += [Self.archiving(options, at: place, into: file(state))]
-      // A replica that cannot follow changes no table, but Patroni may be starting or stopping it.
-      if member.isAgentAlive, member.condition != .primary { caveat = "Repeat if tar fails." }
       return
     }
     let mounts = place.container?.mounts

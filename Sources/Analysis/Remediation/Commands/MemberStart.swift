@@ -34,7 +34,7 @@ struct MemberStart {
     case nil where isUnclear && place.isDocker:
       // Docker answers the start of a paused container with the advice to unpause it.
       if Self.mayBeSuperseded(member, in: advice) {
-        explanation = " If it is frozen, run docker kill first, never docker unpause."
+        explanation = " If its container is paused, kill it first: unpausing can cause split brain."
       }
       (commands, sequels) = (
         [start] + check, [Step.Sequel("if it is paused, or runs and stays silent", [kill, start])]

@@ -124,9 +124,9 @@ enum FixNetwork: RemedyDefinition {
     return members.prefix(store.needsRestoring ? 1 : .max).map { member in
       let task =
         store.needsRestoring
-        ? "If the DCS is healthy, repair the network between it and \(names)."
-        : "Repair the network between \(member.name) and the DCS."
-      var step = probe(from: member, "\(task) Check firewall, routes and DNS.", advice)
+        ? "If the DCS is healthy, repair the network between it and \(names). Check firewall, routes and DNS."
+        : "Find out why \(member.name) cannot reach the DCS. Check the network: firewall, routes and DNS."
+      var step = probe(from: member, task, advice)
       if member.runtime.isDocker || advice.context.isAsked, store.refusal == nil, let check = advice.commands.check {
         step.commands = [check]
       }

@@ -72,8 +72,6 @@ enum SalvageDivergedWrites: MemberRepair {
     let caveat =
       mayWrite && !advice.commands.canStop(member)
       ? "A pod cannot be stopped: the copy may be inconsistent and lacks later writes." : copy.caveat
-    // The plan before this one may have had the copy, and then started the member.
-    let once = member.isAgentAlive && !mayWrite ? " if not done yet" : ""
     let saved = member.wal.flatMap { $0.hasCommits == true ? "has \($0.commitsText)" : nil } ?? "may have writes"
     let timeline = member.fork.map { String($0.timeline) } ?? "OLD_TIMELINE"
     let start = member.fork.map { $0.lsn.description } ?? "FORK_LSN"
@@ -81,12 +79,13 @@ enum SalvageDivergedWrites: MemberRepair {
       code: code,
       urgency: isUrgent ? .now : .soon,
       member: member.name,
-      summary: "Copy \(member.name)'s data\(once): it \(saved) that \(advice.leaderName) lacks.",
+      summary: "Copy \(member.name)'s data directory: it \(saved) that \(advice.leaderName) lacks.",
       commands: copy.commands,
       risk: caveat,
       sideEffect: "The copy needs as much space as the data directory.",
       preconditions: mayWrite ? ["check that no client writes to \(member.name) any more"] : [],
       verify: [
+        "the copy has ended without an error; otherwise repeat it",
         "in the unpacked copy, PG_BIN/pg_waldump --path=pg_wal --timeline=\(timeline) --start=\(start) lists the "
           + "commits after the fork",
         "the rows found there are also on \(advice.leaderName), or someone has decided that they are not needed",

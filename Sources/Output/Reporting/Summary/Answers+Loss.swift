@@ -19,6 +19,9 @@ extension Answers {
     if let wal = lost.wal, let reason = wal.reason, !isRead, !lost.explanation.contains(reason) {
       parts.append(wal.uncountedText ?? "")
     }
+    if lost.verdict == .possible, !isRead, let logged = lost.ofLoggedClients, logged.upper == 0 {
+      parts.append(logged.unharmedText)
+    }
     switch incident.impact.dualPrimary {
     case .proven where !besideTitle: parts.append("TWO MEMBERS WERE WRITABLE AT THE SAME TIME.")
     case .possible where !isRead: parts.append("Two members may have been writable at the same time.")
@@ -52,10 +55,18 @@ extension Answers {
     switch lost.verdict {
     case .confirmed: "YES: \(logged.lossText)."
     case .possible where logged.lower > 0: "Probably \(logged.lossText)."
-    case .possible where logged.upper == 0: "None of \(logged.writesText), but possibly other clients'."
+    case .possible where logged.upper == 0: "Possibly."
     case .possible: "Possibly \(logged.lossText)."
     case .unknown: "Probably none of \(logged.writesText); at most \(groupedText(logged.upper ?? 0))."
-    case .none: "None of \(logged.writesText). Other clients were not counted."
+    case .none: "\(logged.unharmedText) Unknown for other clients."
     }
+  }
+}
+
+extension LoggedLoss {
+  fileprivate var unharmedText: String {
+    let names = clients.map { "\"\($0.name)\"" }
+    let subject = names.count > 3 ? "\(names.count) clients" : "Client\(names.count > 1 ? "s" : "") \(listText(names))"
+    return "\(subject) lost no writes."
   }
 }

@@ -58,14 +58,10 @@ struct Missing {
     command = cut.lazy.compactMap(\.command).first ?? fetch
   }
 
-  /// Nil if the log of a client that may write is there, with times.
+  /// Nil if the log of a client that may write is there; a warning about the input asks for its times.
   private static func clientLog(lackedBy report: Report) -> String? {
-    let clients = report.input.sources.filter { [.writes, .unclear, .errors, .untimed].contains($0.client?.shows) }
-    guard let names = names(clients.map(\.name).distinct) else { return "a client's log" }
-    guard clients.allSatisfy({ $0.client?.shows == .untimed }) else { return nil }
-    let option =
-      clients.allSatisfy { $0.framing == Framing.compose.rawValue } ? " (docker compose logs --timestamps)" : ""
-    return "times to the lines of \(names)\(option)"
+    let isThere = report.input.sources.contains { [.writes, .unclear, .errors, .untimed].contains($0.client?.shows) }
+    return isThere ? nil : "a client's log"
   }
 
   /// Which logs are cut; nil if none is.

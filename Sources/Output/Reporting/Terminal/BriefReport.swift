@@ -114,7 +114,9 @@ struct BriefReport {
   }
 
   /// Below present trouble, an incident that is over must not be read as its story.
-  private var age: String { report.isPastBesideTrouble ? "Earlier, now over: " : "" }
+  private func title(of main: IncidentSummary) -> String {
+    report.isPastBesideTrouble ? "Incident \(main.number) (resolved): \(main.incident.title)" : main.title
+  }
 
   private var hasOverview: Bool { report.incidents.count > 1 && report.chosenIncident == nil }
 
@@ -139,7 +141,7 @@ struct BriefReport {
       )
     }
     if !table.rows.isEmpty { page.blank() }
-    page.paragraph(age + main.title, style: main.style)
+    page.paragraph(title(of: main), style: main.style)
     return page
   }
 
@@ -186,7 +188,7 @@ struct BriefReport {
       if !summary.opensWithState {
         page.title(Run(""), Run(main.title, main.style), note: main.when)
       } else if report.incidents.count == 1 || report.chosenIncident != nil {
-        page.paragraph(age + main.title, style: main.style)
+        page.paragraph(title(of: main), style: main.style)
       }
       page.moments(of: main)
     } else if report.bearing == nil, report.steps.isEmpty {

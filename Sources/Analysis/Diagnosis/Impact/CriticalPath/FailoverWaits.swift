@@ -17,9 +17,9 @@ extension WaitList {
     }
     if let change = facts.change, let fault = milestones.faultAt, facts.isAfterOnset(change.faultAt),
       !facts.isAfterOnset(fault),
-      [.pooler, .route].contains(facts.draft.outages.first?.breaks.first?.link)
+      let link = facts.draft.outages.first?.breaks.first?.link, [.pooler, .route].contains(link)
     {
-      return wait("the pooler or proxy, and then also for a new leader") {
+      return wait("the \(link == .pooler ? "pooler" : "proxy") to return, with a failover meanwhile") {
         "Clients were locked out before the primary was lost."
       }
     }
