@@ -37,4 +37,17 @@ struct FullReportTests {
     let output = try failscope("--full --width 1000", input: .text(log + again)).output
     #expect(output.ranges(of: "after SQLSTATE 25006").count == 1 && output.contains("As in incident 1."))
   }
+
+  @Test func aStepForLaterIsOneLine() throws {
+    let output = try failscope("--full --width 1000 samples/seed-rejoin-failed").output
+    let rows = output.split(separator: "\n").drop { !$0.contains(/^ *\d+\. later/) }.prefix {
+      $0.first?.isLetter != true
+    }
+    #expect(rows.count > 3 && rows.allSatisfy { $0.contains(/^ *\d+\. later .*\(failscope explain \w+\)$/) })
+  }
+
+  @Test func certaintyIsAWord() throws {
+    let output = try failscope("--full --width 1000 samples/seed-rejoin-failed").output
+    #expect(output.contains("likely)") && !output.contains("% sure"))
+  }
 }

@@ -83,6 +83,31 @@ struct SummaryTests {
     #expect(try failscope("\(logs) --incident 3").status == 64)
   }
 
+  @Test func severalIncidentsHaveOneShortTitle() throws {
+    let logs = "samples/seed-failover samples/switchover"
+    let told = try summary(logs)
+    let title = try #require(told["title"]?.string)
+    #expect(title.hasSuffix(" without writes (1 more incident)") && told["now"]?.string?.contains("over") == false)
+    #expect(try failscope("\(logs) --format markdown --short").output.hasPrefix("# \(title)\n"))
+    #expect(try failscope("\(logs) --format html").output.contains("<title>\(title)</title>"))
+  }
+
+  @Test func theSummarySaysWhoseWritesWereCounted() throws {
+    let lost = try summary("samples/seed-failover")["incidents"]?[0]?["lost_writes"]
+    #expect(lost?["verdict"] == "none" && lost?["scope"] == "logged_clients")
+  }
+
+  @Test func aShortTicketHasTheCopyThatItsStepMentions() throws {
+    let ticket = try failscope("samples/seed-rejoin-failed --format markdown --short").output
+    #expect(ticket.contains(#/(?s)copy its data first\..* tar .* reinit /#) && !ticket.contains("--full"))
+    #expect(try failscope("samples/seed-rejoin-failed --width 200").output.contains("first (see --full)."))
+  }
+
+  @Test func aMisspeltCommandGivesNoReport() throws {
+    let outcome = try failscope("analyse samples/switchover")
+    #expect(outcome.status == 1 && outcome.output.isEmpty)
+  }
+
   @Test func timesAreShownAndTakenInTheChosenZone() throws {
     let berlin = "\(failover) --display-timezone Europe/Berlin"
     let screen = try failscope(berlin).output

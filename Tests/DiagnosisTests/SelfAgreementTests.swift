@@ -143,10 +143,17 @@ extension Report {
     ].map { (format: $0, letters: letters($1)) }
     let document = try? JSONSerialization.jsonObject(with: Data(summary.utf8)) as? [String: Any]
     var found = document?["status"] as? String == verdict.status.rawValue ? [] : ["the summary has another status"]
-    // A screen has the incident's title and the state in two places.
-    let title = (document?["title"] as? String ?? "no title").components(separatedBy: ". ").map(letters)
-    found += texts.filter { text in !title.allSatisfy { $0.isEmpty || text.letters.contains($0) } }
-      .map { "the \($0.format) has another title" }
+    let title = document?["title"] as? String ?? "no title"
+    if title.count > 100 { found.append("the title is too long") }
+    let tickets = [markdown(self, isShort: true), markdown(self), jira(self, isShort: true)]
+    let headings = tickets.map { $0.prefix { $0 != "\n" }.replacing(/^h1|&[a-z]+;/, with: "") }
+    if headings.contains(where: { letters(String($0)) != letters(title) }) {
+      found.append("a ticket has another title")
+    }
+    if (tickets + [summary]).contains(where: { $0.contains("--full") }) { found.append("a ticket refers to --full") }
+    // A screen lists the other incidents in a table.
+    let subject = letters(title.replacing(#/\(\d+ (more )?incidents?[^()]*\)$/#, with: ""))
+    if !subject.isEmpty, !texts[0].letters.contains(subject) { found.append("the screen has another title") }
     let wordings = named.shownSteps.map { [letters($0.summary), letters($0.brief?.text ?? $0.summary)] }
     guard let first = wordings.first else { return found }
     return found

@@ -65,6 +65,16 @@ struct HTMLTests {
     #expect(page.matches(of: #/id="lanes-1-outage"/#).count == 1)
   }
 
+  @Test func lostWritesAreRedAfterTheRecovery() {
+    var report = Report.failover
+    (report.verdict.status, report.incidents[0].status) = (.recovered, .resolved)
+    let marks = ["badge critical\">writes lost<", "class=\"answers critical\"", "<dd><span class=\"risk\">YES"]
+    report.incidents[0].impact.lostWrites.verdict = .none
+    #expect(!marks.contains(where: html(report).contains))
+    report.incidents[0].impact.lostWrites.verdict = .confirmed
+    #expect(marks.allSatisfy(html(report).contains))
+  }
+
   @Test("Without an incident, the heading is no all-clear")
   func heading() {
     var report = Report.quiet

@@ -82,7 +82,8 @@ struct AnalysisRun {
   static func readablePaths(_ input: InputOptions) throws -> (readable: [String], isIncomplete: Bool) {
     let paths = try input.resolvedPaths()
     let readable = paths.filter { isReadable($0) }
-    guard !readable.isEmpty else { throw ExitStatus.notAnalyzed }
+    let isMisspeltCommand = paths.first.map { $0 != readable.first && Failscope.command(like: $0) != nil } ?? false
+    guard !readable.isEmpty, !isMisspeltCommand else { throw ExitStatus.notAnalyzed }
     return (readable, readable.count < paths.count)
   }
 

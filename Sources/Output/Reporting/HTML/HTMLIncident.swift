@@ -69,7 +69,8 @@ struct HTMLIncident {
       let text = HTMLText.escaped(answer.text)
       let isLoss = answer.topic == .loss && incident.harmBadge != nil
       let links = evidence(for: answer.topic).distinct.prefix(3).map(HTMLText.link).joined(separator: " ")
-      return "<dt>\(answer.label)</dt><dd>\(isLoss ? HTMLText.element("span", ["class": "risk"], text) : text) \(links)</dd>"
+      return
+        "<dt>\(answer.label)</dt><dd>\(isLoss ? HTMLText.element("span", ["class": "risk"], text) : text) \(links)</dd>"
     }
     let style = incident.harmBadge == nil ? incident.status.style : .critical
     return "<div class=\"answers \(style.rawValue)\"><dl>\n\(rows.joined(separator: "\n"))\n</dl></div>"

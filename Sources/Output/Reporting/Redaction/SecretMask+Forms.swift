@@ -1,6 +1,7 @@
 /// The secrets that have a form of their own: tokens, and the arguments of programs that take a password.
 extension SecretMask {
-  static let formLeads: [StaticString] = tokenPrefixes + passwordOptions.map(\.option) + ["eyj", "digest"] + spacedNames
+  static let formLeads: [StaticString] =
+    tokenPrefixes + passwordOptions.map(\.option) + ["eyj", "digest"] + spacedNames
 
   /// Those of GitHub, GitLab, Slack, Vault, Grafana, Docker Hub and Stripe.
   private static let tokenPrefixes: [StaticString] = [

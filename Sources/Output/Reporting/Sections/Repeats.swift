@@ -49,12 +49,12 @@ struct Repeats {
 
   /// An urgent step stays whole, so that nobody has to search for its command.
   private mutating func step(_ entry: Entry, place: String) -> Entry {
-    if let gist = entry.gist { return Entry(lead: entry.lead, style: entry.style, text: gist) }
     let key = [entry.text] + entry.cautions + entry.commands.flatMap(\.lines)
     if let first = steps[key], entry.style != Urgency.now.style {
       return Entry(lead: entry.lead, style: entry.style, text: "As in \(first). \(entry.note)")
     }
     steps[key] = place
+    if let gist = entry.gist { return Entry(lead: entry.lead, style: entry.style, text: gist) }
     var short = entry
     short.commands.removeAll {
       $0.lines.isEmpty && !placeholders.insert($0.lead).inserted && entry.style != Urgency.now.style
