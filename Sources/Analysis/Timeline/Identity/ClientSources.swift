@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Decides what each client without a parser proves, now that its times can be compared with the cluster's.
@@ -7,7 +8,7 @@ struct ClientSources: Sendable {
     var by: TimedEvent
     /// Whether only its stopping with the primary suggests that it writes.
     var isPresumed = false
-    /// Whether the lines that were taken for its successes also appear while no server is primary.
+    /// Whether the lines that were taken for its successes also appear while no server is primary, or a surer client fails.
     var isContradicted = false
     /// Whether its errors name a host that no log of the cluster has.
     var namesOtherHost = false
@@ -45,18 +46,24 @@ struct ClientSources: Sendable {
     let placesBySource = Dictionary(grouping: own) { events[$0].event.source }
     let destinations = placesBySource.mapValues { hosts.destination(of: $0.map { events[$0] }) }
     let hasOwnClient = cluster.clients.isObserved || destinations.values.contains(.cluster)
-    for (source, places) in placesBySource {
+    let tests = placesBySource.compactMap { source, places -> (source: SourceID, test: ClientTest)? in
       let lines = places.map { events[$0] }
-      // The only writer of a project probably knows the cluster by an alias.
-      let mayUseAlias = !hasOwnClient && sources[source]?.outsider?.use == .writes
-      let destination = mayUseAlias ? .unknown : destinations[source] ?? .unknown
       let isOthers = lines.prefix(100).contains { line in
         foreign.contains { line.event[.error]?.contains("\"\($0.withoutReplicaNumber)\"") == true }
       }
-      let client = sources[source]?.outsider.flatMap {
-        isOthers ? nil : ClientTest(lines, saying: $0, to: destination, against: stops).client
-      }
-      clients[source] = client
+      guard let outsider = sources[source]?.outsider, !isOthers else { return nil }
+      // The only writer of a project probably knows the cluster by an alias.
+      let mayUseAlias = !hasOwnClient && outsider.use == .writes
+      let destination = destinations[source].flatMap { mayUseAlias ? nil : $0 } ?? .unknown
+      return (source, ClientTest(lines, saying: outsider, to: destination, against: stops))
+    }
+    var refusals = stops.refusals
+    for peers in tests.sorted(by: { $0.test.tie > $1.test.tie }).chunked(by: { $0.test.tie == $1.test.tie }) {
+      for (source, test) in peers { clients[source] = test.client(besides: refusals) }
+      refusals += peers.filter { clients[$0.source]?.use == .writes }.flatMap(\.test.refusals)
+    }
+    for (source, places) in placesBySource {
+      let client = clients[source]
       for place in places {
         let isVoid = client?.isContradicted == true && !events[place].event.kind.isClientFailure
         guard !isVoid, let kind = client?.use.kind(of: events[place].event, isAlone: isAlone) else {

@@ -3,6 +3,11 @@ import Model
 
 /// Tests a source that only its words make a client against the stops that the cluster shows.
 struct ClientTest {
+  /// What shows that a source's successes take the cluster's way for writes, from the weakest.
+  enum Tie: Comparable {
+    case words, driver, host
+  }
+
   /// A time without successes that has failures, or is longer than the client's usual pause.
   private struct Gap {
     var lastGood: Instant?
@@ -47,15 +52,30 @@ struct ClientTest {
     if !gap.failures.isEmpty { gaps.append(gap) }
   }
 
-  /// Nil for another service.
-  var client: ClientSources.Client? {
+  var tie: Tie {
+    if outsider.isGiven || destination == .cluster { return .host }
+    return outsider.speaksPostgres && destination != .other ? .driver : .words
+  }
+
+  /// The times in which it had worked before, and kept failing to reach the database.
+  var refusals: [Window] {
+    let attempts = lines.filter { $0.event.kind.isClientFailure && !$0.event.shows(.statementError) }.map(\.at)
+    return runs.map { Window(from: $0.failures[0], to: $0.failures.last) }.filter {
+      attempts.within($0).count >= ClientSources.fewestRetries
+    }
+  }
+
+  /// Nil for another service; `refusals` are those of the clients with a firmer tie.
+  func client(besides refusals: [Window]) -> ClientSources.Client? {
     var client = ClientSources.Client(use: outsider.use, by: lines.first { !$0.event.kind.isClientFailure } ?? lines[0])
     if outsider.use == .untimed { client.lastingFailure = lastingFailure }
     if outsider.isGiven { return client }
     client.namesOtherHost = destination == .other
     guard [.writes, .unclear].contains(outsider.use) else { return outsider.isTied ? client : nil }
 
-    if outsider.use == .writes, contradictions(in: stops.vacancies) > 0 {
+    // What succeeds while a surer client is refused takes another way, and must not end that client's outage.
+    let takesOtherWay = tie < .host && contradictions(in: refusals) > sharedFailures
+    if outsider.use == .writes, contradictions(in: stops.vacancies) > 0 || takesOtherWay {
       guard outsider.speaksPostgres, let failure = lines.first(where: \.event.kind.isClientFailure) else { return nil }
       (client.use, client.by, client.isContradicted) = (.errors, failure, true)
       return client

@@ -46,8 +46,11 @@ struct ClusterHosts {
       || ComponentRole(entranceNamed: host) != nil || cluster.directory.canonical(host) != nil
   }
 
-  /// The quoted host in an error of libpq or psycopg.
+  /// The host in an error of libpq, psycopg or the JDBC driver.
   private static func host(in error: String) -> String? {
+    if let lead = error.firstRange(of: "Connection to "), error.contains(" refused") {
+      return String(error[lead.upperBound...].prefix { $0 != ":" && $0 != " " })
+    }
     let parts = error.split { $0 == "\"" || $0 == "'" || $0 == "\\" }
     guard parts.count > 1, ["server at ", "host name ", "resolve host "].contains(where: parts[0].hasSuffix) else {
       return nil

@@ -18,8 +18,11 @@ struct ShownStops {
   let signs: [Stop]
   /// The times in which certainly no server was primary.
   let vacancies: [Window]
-  /// The times in which the primary was probably lost, or a known client could not write.
+  /// The times in which the primary was probably lost, the only proxy or pooler had ended, or a known client could not
+  /// write.
   let blockades: [Window]
+  /// The times in which a known client kept failing.
+  let refusals: [Window]
   /// The stops of the whole stack, with which every service in it pauses.
   let stackStops: [Window]
   let promotions: [Instant]
@@ -58,7 +61,13 @@ struct ShownStops {
     }
     func inside(_ part: LinkBreak) -> Window { Window(from: part.certainAt, to: part.window.to ?? cluster.lastAt) }
     vacancies = certain.map(inside)
-    blockades = lost.map(inside) + writes.outages.compactMap(\.client?.window)
+    let entranceStops = Set<Int?>(disturbances.filter(\.stopsEntrance).map(\.number))
+    let exits = writes.breaks.filter { entranceStops.contains($0.disturbance) }
+    let ofClients = writes.outages.compactMap(\.client)
+    blockades = (lost + exits).map(inside) + ofClients.map(\.window)
+    refusals = ofClients.filter { $0.failures.count >= ClientSources.fewestRetries }.map {
+      Window(from: $0.failures[0].at, to: $0.failures.last?.at)
+    }
     stackStops = disturbances.filter { $0.kind == .stackStop }.map(\.window)
     promotions = occurrences.of(.leaderAcquired).filter { $0.reason == .lock }.map(\.at)
     opening = cluster.startup?.to.map { Window(from: $0 - ProxyTime.reconnection - Slack.step, to: $0) }

@@ -40,6 +40,7 @@ package struct WritesTrack: Sendable {
     completeByLinks()
     if !observations.clients.outsiders.clients.isEmpty { addLooseFailures() }
     settleClientWithoutEnd()
+    if outages.last.map({ $0.window.to != nil }) ?? true { unexplained += observations.failuresOfSingleWriters }
     last = outages.last.flatMap(observations.state(during:)) ?? observations.signOfWrites
     for (index, outage) in outages.enumerated() {
       for part in outage.breaks { lastOutage[part.disturbance] = index }
@@ -249,6 +250,16 @@ package struct WritesTrack: Sendable {
 }
 
 extension Observations {
+  /// The last lines of each writer that keeps failing, which the successes of another one would hide.
+  fileprivate var failuresOfSingleWriters: [[Occurrence]] {
+    let lastSuccesses = Dictionary(clients.writesSucceeded.lazy.map { ($0.source, $0.index) }) { $1 }
+    guard lastSuccesses.count > 1 else { return [] }
+    let failures = occurrences.of(.clientWriteFailed, .clientConnectFailed).filter {
+      $0.index > lastSuccesses[$0.source] ?? .max && !$0.isStatementError
+    }
+    return Dictionary(grouping: failures, by: \.source).values.filter(goesOn).sorted { $0[0].index < $1[0].index }
+  }
+
   /// Whether a client that had worked ends with this line, and so does the log.
   fileprivate func isLastAttempt(_ line: Occurrence) -> Bool {
     lastSuccess(of: line.source).map { $0.index < line.index } == true && lastAt < line.at + ClientTime.timeout

@@ -37,6 +37,8 @@ struct ClientAttempts {
     let best =
       series.filter { $0.stops(during: errors.isEmpty ? own : errors) }.max { $0.rank < $1.rank }
       ?? series.first { !substitutes(for: $0).isEmpty }
+      ?? series.filter { good in given == .writes && failed.allSatisfy { good.place(of: $0) == 0 } }
+      .max { $0.rank < $1.rank }
 
     // Beside steady writes, the first failure in the words of a driver is enough.
     let isWriterRefused =
