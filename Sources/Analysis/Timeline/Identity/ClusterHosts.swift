@@ -18,7 +18,8 @@ struct ClusterHosts {
     let logs = Set(
       cluster.chronology.events.lazy.map(\.event).filter { [.proxy, .pooler].contains($0.role) }.map(\.source)
     )
-    entrances = logs.compactMap { cluster.sources[$0] }.filter(\.isOfCompose).map {
+    let named = cluster.sources.filter { ComponentRole(entranceNamed: $0.name) != nil }
+    entrances = (logs.compactMap { cluster.sources[$0] } + named).filter(\.isOfCompose).map {
       String($0.name.withoutReplicaNumber)
     }
   }

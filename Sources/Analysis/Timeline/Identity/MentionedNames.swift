@@ -43,14 +43,22 @@ extension Observations {
 extension ComponentRole {
   init?(entranceNamed name: String) {
     let name = name.lowercased()
-    guard ["haproxy", "pgbouncer", "pgpool", "odyssey", "pgcat"].contains(where: name.includes) else {
-      return nil
-    }
+    guard ["haproxy", "pgbouncer", "pgpool", "odyssey", "pgcat"].contains(where: name.includes), !name.isNameOfCompanion
+    else { return nil }
     self = name.includes("haproxy") ? .proxy : .pooler
   }
 }
 
 extension String {
+  private static let companions: Set<Substring> = [
+    "backup", "snapshot", "defrag", "exporter", "init", "cleanup", "template", "ui",
+  ]
+
+  /// Whether a service is only named after the program that it looks after, as `haproxy-exporter` is.
+  var isNameOfCompanion: Bool {
+    lowercased().split { !$0.isLetter }.contains(where: Self.companions.contains)
+  }
+
   /// Compares bytes, which is many times faster than `contains`.
   func includes(_ part: String) -> Bool {
     var (whole, part) = (self, part)

@@ -122,13 +122,12 @@ public struct StoreHistory: Sendable {
     }
   }
 
-  private static let jobs: Set<String> = ["backup", "snapshot", "defrag", "exporter", "init", "cleanup", "template"]
   private static let storePrograms: Set<String> = ["etcd", "consul", "zookeeper"]
 
   /// A container or unit named after the program that it runs, such as `etcd-2`, but not `etcd-backup`.
   static func isStoreName(_ name: String) -> Bool {
     let words = name.lowercased().split { !$0.isLetter }.map(String.init)
-    return !storePrograms.isDisjoint(with: words) && jobs.isDisjoint(with: words)
+    return !storePrograms.isDisjoint(with: words) && !name.isNameOfCompanion
   }
 
   /// Nil unless the last printed list of members has one entry, and no other member is in the log.
