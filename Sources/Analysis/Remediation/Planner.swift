@@ -8,7 +8,8 @@ package import Model
 package struct Planner {
   private let lines: NotableLines
   private let advice: Advice
-  private let isClientFailing: Bool
+  /// Whether a client fails or hangs, although no outage is shown.
+  private let areClientsInDoubt: Bool
   /// Those that are not over, and the last one.
   private let incidents: [IncidentOutlook]
 
@@ -21,7 +22,8 @@ package struct Planner {
     lines: NotableLines
   ) {
     let end = log.grounds.end
-    isClientFailing = log.grounds.failingClient != nil
+    let isClientOverdue = if case .overdueClient = end?.doubt { end?.present == nil } else { false }
+    areClientsInDoubt = log.grounds.failingClient != nil || isClientOverdue
     let left = earlier.filter { $0.incident.status != .resolved }.map { open in
       var outlook = IncidentOutlook(open)
       if end?.isAtWork == true { outlook.status = .degraded }
@@ -55,13 +57,17 @@ package struct Planner {
     let further = lasting.map(\.step).filter { !plan.contains($0) }
     plan.insert(contentsOf: further, at: plan.lastIndex { $0.urgency == .now }.map { $0 + 1 } ?? 0)
     let needed = plan.filter { !optional.contains($0) }
+    // A step that cannot help the clients does not answer their trouble, and comes after the look.
     var look = InspectCluster.closingLook(
-      after: needed,
-      isTroubleOpen: report.isTroubleOpen || isClientFailing,
+      after: needed.filter { !areClientsInDoubt || !InspectCluster.besideClients.contains($0.code) },
+      isTroubleOpen: report.isTroubleOpen || areClientsInDoubt,
       in: advice
     )
-    if isClientFailing { look?.urgency = .now }
-    if let look = look.flatMap(advice.guarded) { plan.append(advice.written(look)) }
+    if areClientsInDoubt { look?.urgency = .now }
+    if let look = look.flatMap(advice.guarded) {
+      let isFirst = areClientsInDoubt && !advice.context.isAsked
+      plan.insert(advice.written(look), at: isFirst ? 0 : plan.endIndex)
+    }
 
     let alternatives = all.filter { other in
       !due.contains(other) && !followUpDefinitions.contains { $0.code == other.code }

@@ -29,7 +29,7 @@ enum InspectCluster: RemedyDefinition {
   }
 
   /// Remedies that do not end an outage.
-  private static let besideClients: [RemedyCode] = [
+  static let besideClients: [RemedyCode] = [
     .fixArchiving, .fixClock, .restoreDCSMember, .salvageDivergedWrites,
   ]
 
