@@ -46,7 +46,8 @@ enum Program {
   /// Prints the help text or the error message that ArgumentParser throws.
   private static func status(ofParsing error: any Error, arguments: [String]) -> ExitStatus {
     guard Failscope.exitCode(for: error) == .success else {
-      var message = Failscope.message(for: error)
+      // ArgumentParser lists many choices on lines of their own.
+      var message = Failscope.message(for: error).replacing(":\n  - ", with: ": ").replacing("\n  - ", with: ", ")
       if message.hasPrefix("Unknown option '--json'"), ["tail", "events", "monitor"].contains(arguments.first) {
         message = "This command writes JSON line by line, with --format ndjson."
       }

@@ -63,7 +63,9 @@ extension Observations {
 
   /// Whether a proxy or a pooler that ended is the only one of its Compose project, whose log has all services.
   func isOnly(_ program: ComponentRole, endedBy end: Occurrence) -> Bool {
-    let named = sources.indices.filter { ComponentRole(entranceNamed: sources[$0].name) == program }.map { SourceID($0) }
+    let named = sources.indices.filter { ComponentRole(entranceNamed: sources[$0].name) == program }.map {
+      SourceID($0)
+    }
     let logs = Set(chronology.events.lazy.filter { $0.event.role == program }.map(\.event.source)).union(named)
     guard let log = logs.only, sources[log]?.isOfCompose == true else { return false }
     return end.source == log || end[.name]?.isContainer(ofSource: name(of: log)) == true

@@ -115,11 +115,13 @@ struct MomentFinder {
       cause.code == .patroniStalled
       ? phases.first { $0.name == .stall && $0.member == cause.member && $0.from < faultAt }?.from : nil
     let at = lastWrite.flatMap { $0.seconds(since: faultAt) >= Self.instant ? $0 : nil } ?? silence ?? faultAt
+    let isFirstSignOutage =
+      incident.impact.writeOutages.first.map { abs($0.from.seconds(since: at)) < Self.instant } == true
     let begun = phases.filter { abs($0.from.seconds(since: at)) < Self.instant }
     return Moment(
       at: at,
       hasTime: lines.isEmpty || lines.contains { $0.evidence.at != nil },
-      text: cause.sign(proxy: proxy) ?? "trouble begins"
+      text: cause.sign(proxy: proxy) ?? (isFirstSignOutage ? "writes stop" : "trouble begins")
         + (cause.member.map { incident.isOfEntrance ? "" : " on \($0)" } ?? ""),
       phase: names.lazy.compactMap { name in begun.first { $0.name == name } }.first
     )
