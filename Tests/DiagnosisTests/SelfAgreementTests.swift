@@ -55,6 +55,7 @@ struct SelfAgreementTests {
 extension Report {
   var contradictions: [String] {
     harmBesideAllClear + repairsOfWellMembers + untoldLandmarks + untoldOutages + writesInBreaks + differencesOfFormats
+      + missingCopies
   }
 
   private static let replacements: [RemedyCode] = [
@@ -88,6 +89,11 @@ extension Report {
       guard repairs && member.stateAtEnd == .streaming || replaces && isWorkingLeader else { return nil }
       return "\(member.name) is well, but \(step.code.rawValue) is advised"
     }
+  }
+
+  private var missingCopies: [String] {
+    steps.prefix { $0.code != .salvageDivergedWrites }.filter { $0.brief?.text.hasPrefix("After the copy") == true }
+      .map { "\($0.code.rawValue) waits for a copy that no step makes" }
   }
 
   /// The landmarks are found by their words here, and not as the analysis finds them.

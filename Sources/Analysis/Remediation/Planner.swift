@@ -40,7 +40,7 @@ package struct Planner {
 
   /// Gives a report that has its verdict the plan, and each incident its share of it.
   package func advise(_ report: inout Report, settings: [KnownStep]) {
-    let all = advice.remedies(of: remedyDefinitions)
+    let all = advice.hasteningAwaitedCopies(among: advice.remedies(of: remedyDefinitions))
     let due = advice.due(among: all)
     let ruled = lines.answers(besides: due, in: report)
     let known = (settings + ruled.steps).filter { new in !due.contains { $0.ruleAdvice == new.step.ruleAdvice } }
@@ -124,6 +124,15 @@ package struct KnownStep {
 }
 
 extension Advice {
+  /// A copy is as urgent as the step that waits for it, such as a repair of the network or the end of a pause.
+  fileprivate func hasteningAwaitedCopies(among all: [GuardedStep]) -> [GuardedStep] {
+    var awaited: Set<String?> = []
+    for case .dataIsCopied(let member, _) in due(among: all).flatMap(\.step.conditions) { awaited.insert(member) }
+    return all.map { copy in
+      copy.code == .salvageDivergedWrites && awaited.contains(copy.member) ? copy.hastened : copy
+    }
+  }
+
   /// The urgent remedies, and those that can wait but are all that there is to do.
   fileprivate func due(among all: [GuardedStep]) -> [GuardedStep] {
     func isUrgent(_ step: GuardedStep) -> Bool {

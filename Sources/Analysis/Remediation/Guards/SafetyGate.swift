@@ -15,6 +15,14 @@ struct GuardedStep: Hashable, Sendable {
 
   fileprivate init(_ step: Step) { self.step = step }
 
+  /// The same step for now, unless it can do harm: the gate may have put that off.
+  var hastened: GuardedStep {
+    guard step.code.definition.kind.harm == nil else { return self }
+    var urgent = step
+    urgent.urgency = .now
+    return GuardedStep(urgent)
+  }
+
   subscript<Value>(dynamicMember path: KeyPath<Step, Value>) -> Value { step[keyPath: path] }
 }
 
