@@ -17,6 +17,8 @@ struct RootCauseReader {
     let (first, later) = BrokenPath(facts.draft, facts.observations).origin
     let origin = later.isEmpty ? self : RootCauseReader(facts: facts.reading(first), findings: findings)
     var hypotheses = origin.hypotheses
+    // A split that stands alone comes from a failover that the log lacks, so the lines around it tell only of the repair.
+    if facts.draft.has(.split) { hypotheses.removeAll { $0.code != .timelineDivergence } }
     // If nothing shows why a primary stopped, the reason why it does not start is the next best.
     if origin.facts.kind == .primaryOutage, hypotheses.allSatisfy({ $0.confidence < Self.threshold }) {
       hypotheses += origin.startCauses
