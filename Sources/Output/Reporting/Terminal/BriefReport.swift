@@ -10,7 +10,7 @@ struct BriefReport {
 
   /// What a screen gives up until it fits, in this order; `--full` has all of it.
   private enum Cut: Comparable, CaseIterable {
-    case nothing, quotes, pastIncidents, asides, reasons, waits, openIncidents, footer
+    case nothing, quotes, pastIncidents, asides, reasons, waits, waitRows, openIncidents, footer
   }
 
   private static let mostRows = 32
@@ -190,7 +190,7 @@ struct BriefReport {
       } else if report.incidents.count == 1 || report.chosenIncident != nil {
         page.paragraph(title(of: main), style: main.style)
       }
-      page.moments(of: main)
+      page.moments(of: main, withWaits: cut < .waitRows)
     } else if report.bearing == nil, report.steps.isEmpty {
       let isUnknown = report.verdict.status == .unknown
       page.paragraph(report.input.periodText + (isUnknown ? " \(report.input.linesText)." : ""))

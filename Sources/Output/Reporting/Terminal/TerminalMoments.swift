@@ -7,8 +7,9 @@ private let minTextColumns = 28
 
 extension TerminalPage {
   /// The short timeline: a row for each moment, with its phase as a bar over the time of the outage.
-  mutating func moments(of summary: IncidentSummary) {
-    let rows = summary.timeline.rows
+  mutating func moments(of summary: IncidentSummary, withWaits: Bool) {
+    let shown = zip(summary.moments, summary.timeline.rows).filter { moment, _ in withWaits || moment.wait == nil }
+    let rows = shown.map(\.1)
     let widths = (0..<2).map { column in rows.map { visible($0[column], limit: 200).width }.max() ?? 0 }
     let labels = rows.map { visible($0[2], limit: 200).width + 1 + $0[3].count }.max() ?? 0
     let shared = width - widths[0] - labels - 5
@@ -16,7 +17,7 @@ extension TerminalPage {
     let barColumns = min(max(barWidths.upperBound, (width - 80) / 2), max(barWidths.lowerBound, shared - needed))
     let room = shared - barColumns
     let columns = min(room, widths[1])
-    for (moment, row) in zip(summary.moments, rows) {
+    for (moment, row) in shown {
       let time = row[0].leftPadded(to: widths[0]) + "  "
       guard let span = moment.span, room >= minTextColumns else {
         let phase = row[2...].filter { !$0.isEmpty }.joined(separator: ", ")
