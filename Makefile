@@ -75,7 +75,7 @@ snapshot: build-tests ## write this build's reports and screens into a new folde
 	mkdir "$(or $(TO),$(error name a new folder: make snapshot TO=FOLDER))"
 	FAILSCOPE_SNAPSHOT="$(TO)" "$(DEBUG_FOLDER)"/*.xctest --testing-library swift-testing --filter SnapshotTests > "$(TO)/tests.log" 2>&1
 
-pictures: build  ## take the README's pictures anew
+pictures: build  ## take the README's pictures, and write its example ticket and page
 	@scripts/setup pictures
 	scripts/pictures $(BINARY)
 
