@@ -32,7 +32,10 @@ struct AllClearAnswerTests {
   }
 
   @Test func manualHasTheSameRequirements() throws {
-    let manual = try String(contentsOf: Repository.root.appendingPathComponent("docs/check-reference.md"), encoding: .utf8)
+    let manual = try String(
+      contentsOf: Repository.root.appendingPathComponent("docs/check-reference.md"),
+      encoding: .utf8
+    )
     let table = manual.split(separator: "\n").drop { !$0.hasPrefix("| requirement") }.prefix { $0.hasPrefix("|") }
     let rows = table.dropFirst(2).map { $0.split(separator: "|")[0].trimmingCharacters(in: .whitespaces) }
     #expect(rows == Requirement.allCases.map(\.rawValue))

@@ -282,7 +282,7 @@ struct TerminalTests {
     var long = Incident.switchover
     long.impact.writeOutage?.duration = 60
     report.incidents = [lossy] + Array(repeating: long, count: 9)
-    #expect(report.incidentTable(most: 3).rows.map(\.first) == ["1", "9", "10"])
+    #expect(report.incidentTableWithCauses(most: 3).rows.map(\.first) == ["1", "9", "10"])
     report.verdict = Verdict(on: report, Self.working)
     let text = terminal(report, options: TerminalOptions(width: 120, isBrief: true))
     #expect(!text.prefix(120).contains("lost") && text.contains("\n  1  "))

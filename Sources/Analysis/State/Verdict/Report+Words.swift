@@ -1,4 +1,4 @@
-import Model
+package import Model
 
 extension Finding {
   /// By then Patroni has turned to another member of the DCS, in seconds.
@@ -45,6 +45,12 @@ extension Report {
     return clause(streaming, "streams", "stream").map { $0.hasPrefix("the ") ? $0.capitalised + ". " : $0 + ". " } ?? ""
   }
 
+  /// The state at the end of the log, without what the incidents did to the data.
+  package var stateAlone: String? {
+    guard let title = verdict.parts?.title else { return verdict.state }
+    return title.hasSuffix(harm) ? String(title.dropLast(harm.count)) : title
+  }
+
   /// What the newest incident and the open ones did to the data, as a further sentence; the table tells the others.
   var harm: String {
     let incidents = self.incidents.filter { $0.status != .resolved || $0.id == self.incidents.last?.id }
@@ -58,7 +64,8 @@ extension Report {
           return " Writes \(verb) lost\($0.startedAt.isDated ? " at \($0.startedAt.timeOfDay.prefix(8))" : "")."
         } ?? ""
     }
-    let least = losses.allSatisfy { $0.lower != nil && $0.lower == $0.upper } ? "" : "At least "
+    // A log counts only the writes of its own clients.
+    let least = losses.allSatisfy { $0.wal?.hasCommits == true && $0.lower == $0.upper } ? "" : "At least "
     return " \(least)\(count) confirmed \(count == 1 ? "write was" : "writes were") lost."
   }
 }

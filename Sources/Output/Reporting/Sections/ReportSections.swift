@@ -12,10 +12,13 @@ extension Report {
     return Table(titles: titles, rows: rows, right: [0, 3])
   }
 
-  /// The table with only the most important incidents.
-  func incidentTable(most count: Int) -> Table {
+  /// The table with only the most important incidents, for a form that explains just one of them.
+  func incidentTableWithCauses(most count: Int) -> Table {
     let all = incidentTable
-    return Table(titles: all.titles, rows: rankedIndices.prefix(count).sorted().map { all.rows[$0] }, right: all.right)
+    let rows = rankedIndices.prefix(count).sorted().map {
+      all.rows[$0] + [store.label(incidents[$0].rootCause.headline)]
+    }
+    return Table(titles: all.titles + ["Cause"], rows: rows, right: all.right)
   }
 
   /// The time without writes in all incidents, as a sentence with a blank after it; empty if none is known.

@@ -1,21 +1,24 @@
 public import Model
 import Remediation
+import State
 
 /// The short report as JSON (`failscope.summary/1`).
 ///
-/// It has at most 4 kB for one incident; only for a long plan, the steps' form for people comes in addition.
+/// It has at most 4 kB for one incident, unless that has a long plan or timeline.
 public func summaryJSON(_ report: Report, isOneLine: Bool = false) -> String {
   let summary = Summary(report)
   var document = SummaryDocument(summary: summary, textLimit: 0)
-  // Only names and errors of hundreds of characters call for the lower limits.
-  for (limit, countsBriefs) in [(600, true), (600, false), (200, false), (80, false), (30, false)] {
+  // A long incident may exceed the size, but long names must not fill it.
+  let hasLongNames = report.cluster.members.contains { $0.name.utf8.count > 48 }
+  let limits = [(600, true), (600, false), (200, false)] + (hasLongNames ? [(80, false), (30, false)] : [])
+  for (limit, countsBriefs) in limits {
     func candidate(_ summary: Summary) -> SummaryDocument {
       SummaryDocument(summary: summary, textLimit: limit, hasBriefs: countsBriefs)
     }
     document = candidate(summary.squeezed { candidate($0).fits })
     if document.fits { break }
   }
-  document.hasCommands = document.fits
+  document.hasCommands = document.fits || !hasLongNames
   document.hasBriefs = document.summary.steps.allSatisfy(\.isOfOrdinarySize)
   let value = document.value(of: report.incidentsByImportance.prefix(maxTicketIncidents).map(\.number).sorted())
   return (isOneLine ? value.line : value.rows()) + "\n"
@@ -35,7 +38,7 @@ private struct SummaryDocument {
     let incidents = numbers.map { number in
       summary.main.flatMap { $0.number == number ? $0 : nil } ?? IncidentSummary(at: number - 1, in: report)
     }
-    let now = report.incidents.isEmpty ? nil : report.verdict.parts?.title ?? report.verdict.state
+    let now = report.incidents.isEmpty ? nil : report.stateAlone
     let notes =
       summary.remarks.map(\.sentence)
       + [

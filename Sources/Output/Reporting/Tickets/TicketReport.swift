@@ -78,7 +78,7 @@ extension Ticket {
     let rest = Block.text(restText(summary.omittedSteps, "more step"))
     add(Section(title: summary.stepsTitle, importance: .answers, blocks: [.entries(steps), rest]), level: 2)
     if report.incidents.count > 1 {
-      let table = report.incidentTable(most: maxTicketIncidents)
+      let table = report.incidentTableWithCauses(most: maxTicketIncidents)
       add(Section(title: report.overview.title, importance: .causes, blocks: [.table(table)]), level: 2)
     }
     add(Markup.emphasised(Markup.prose((summary.note.map { $0 + " " } ?? "") + "Times are \(zoneName).")))
