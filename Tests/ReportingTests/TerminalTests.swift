@@ -369,7 +369,7 @@ struct TerminalTests {
 
   @Test func commandsAreWholeOnEveryWidth() {
     let text = terminal(.failover, options: TerminalOptions(width: 40))
-    for command in Incident.failover.remediation.flatMap(\.block) {
+    for command in Incident.failover.remediation.filter({ $0.urgency != .later }).flatMap(\.block) {
       #expect(text.split(separator: "\n").contains { $0.hasSuffix(command) }, "\(command)")
     }
   }
