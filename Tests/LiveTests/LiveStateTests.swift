@@ -119,6 +119,17 @@ struct LiveStateTests {
     #expect(few.archive.entries.allSatisfy { $0.kind == .failover && $0.outage > 10 })
   }
 
+  @Test("an archived incident is listed once, also if every pass discards events", .slow)
+  func archivedBacklog() throws {
+    var run = LiveRun { ($0.eventLimit, $0.pause, $0.wholeIncidents) = (600, 0, 1) }
+    for first in stride(from: 0, to: 16, by: 4) {
+      run.feed(Array(try (first..<first + 4).map { try LongLog.failover(number: $0) }.joined().utf8), thenWait: 1)
+    }
+    run.finish()
+    let ids = try #require(run.analysis.state.fullReport).incidents.map(\.id)
+    #expect(ids.count == 16 && Set(ids).count == 16)
+  }
+
   @Test("a source that used to speak and is silent is named until it speaks again")
   func silence() {
     var run = LiveRun()

@@ -255,9 +255,12 @@ public struct LiveAnalysis: ~Copyable {
     let messages = corrections(outcome) + incidentChanges(outcome)
     state.passDuration = outcome.duration
     state.unrecognizedLines = report.input.lines - report.input.recognisedLines
-    state.incidents = tracker.incidents
     state.latest = clock.latest
+    let hasReported = unplaced == nil && replay == nil
     compact(outcome)
+    // A cut brings back the history that its pass began with, so nothing may be taken out of that before.
+    if hasReported { archive() }
+    state.incidents = tracker.incidents
     return messages
   }
 
@@ -275,9 +278,7 @@ public struct LiveAnalysis: ~Copyable {
     watchStatus(of: report, concern: outcome.outlook?.concern)
     let own = [statusWatch.incident].compactMap(\.self)
     tracker.remove { $0.isOfStatus && $0.status == .resolved && $0.id != own.first?.id }
-    let messages = tracker.update(with: report.incidents + own, settledBefore: history.boundary)
-    archive()
-    return messages
+    return tracker.update(with: report.incidents + own, settledBefore: history.boundary)
   }
 
   private mutating func watchStatus(of report: Report, concern: Concern?) {
