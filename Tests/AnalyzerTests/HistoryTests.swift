@@ -270,7 +270,8 @@ struct HistoryTests {
     #expect(held * 2 < all)
     #expect(ends(bounded.report) == ends(whole.report))
     #expect(bounded.report.incidents.first?.impact.writeOutage == whole.report.incidents.first?.impact.writeOutage)
-    #expect(bounded.report.input.warnings.contains { $0.contains("several incidents") })
+    #expect(bounded.report.incidents.map(\.id) == whole.report.incidents.map(\.id))
+    #expect(bounded.report.input.warnings.contains { $0.contains("analysed in parts") })
   }
 
   @Test("a proxy that loses its server again and again is reported to the end", .slow)

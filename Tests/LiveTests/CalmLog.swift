@@ -16,15 +16,29 @@ struct CalmLog {
     }
   }
 
-  /// A message with two blanks after its level is PostgreSQL's.
+  /// A message with two blanks after its level is PostgreSQL's; the services `pgbouncer` and `haproxy` have their own heads.
   mutating func add(_ message: String, to service: String, at second: Double) {
     let time = String((Self.start + second).rfc3339.dropLast()).replacing("T", with: " ")
-    let head = message.contains(":  ") ? "\(time) UTC [\(lines.count)]" : time.replacing(".", with: ",")
+    let head =
+      switch service {
+      case "haproxy": "\(time.replacing(" ", with: "T"))+00:00 lb haproxy[8]:"
+      case _ where service == "pgbouncer" || message.contains(":  "): "\(time) UTC [\(lines.count)]"
+      default: time.replacing(".", with: ",")
+      }
     lines.append((second, service, "\(service) | \(head) \(message)\n"))
   }
 
+  /// Compose's own line on a container, which has no time.
+  mutating func addExit(of service: String, at second: Double) {
+    lines.append((second, service, "\(service) exited with code 0\n"))
+  }
+
   mutating func silence(_ service: String, during period: Range<Double>) {
-    lines.removeAll { $0.service == service && period.contains($0.second) }
+    silence(service, at: period.contains)
+  }
+
+  mutating func silence(_ service: String, at isSilent: (Double) -> Bool) {
+    lines.removeAll { $0.service == service && isSilent($0.second) }
   }
 
   func bytes(in period: Range<Int>) -> [UInt8] {
@@ -32,14 +46,14 @@ struct CalmLog {
   }
 
   /// Follows the log with a pass every `step` seconds; returns the alerts, and the seconds that had an all-clear.
-  func followed(step: Int) -> (alerts: [Alert], clear: [Int], incidents: [Incident]) {
-    var run = LiveRun { $0.pause = 0 }
+  func followed(step: Int, eventLimit: Int = 20_000) -> (alerts: [Alert], clear: [Int], incidents: [Incident]) {
+    var run = LiveRun { ($0.pause, $0.eventLimit) = (0, eventLimit) }
     var clear: [Int] = []
     for second in stride(from: 0, to: seconds, by: step) {
       run.feed(bytes(in: second..<second + step), thenWait: Double(step))
       if [.healthy, .recovered].contains(run.analysis.state.status) { clear.append(second + step) }
     }
-    guard let report = run.analysis.state.report else { return ([], clear, []) }
+    guard let report = run.analysis.state.fullReport else { return ([], clear, []) }
     var filter = DeliveryFilter()
     return (run.notices.compactMap { filter.admit(Alert($0, in: report), age: nil) }, clear, report.incidents)
   }

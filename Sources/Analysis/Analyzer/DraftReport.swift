@@ -26,7 +26,12 @@ struct DraftReport {
   var report: Report {
     var report = isLast ? past.whole(own) : own
     let risks = lines.riskIncidents(in: report.cluster.name)
-    if !risks.isEmpty { report.incidents = (report.incidents + risks).sorted { $0.startedAt < $1.startedAt } }
+    if !risks.isEmpty {
+      // One that was over in earlier lines may have returned.
+      let ids = Set(risks.map(\.id))
+      let others = report.incidents.filter { !ids.contains($0.id) }
+      report.incidents = (others + risks).sorted { $0.startedAt < $1.startedAt }
+    }
     if let since { report.incidents.removeAll { $0.status == .resolved && ($0.endedAt ?? since) < since } }
     // The lines that are missing may not be harmless.
     if whyIncomplete != nil { report.findings.removeAll { $0.code == .harmlessMessage } }

@@ -41,6 +41,7 @@ struct Pipeline {
     var correlation = options.correlation
     correlation.earlier = past.context
     (correlation.openTroubles, correlation.earlierRisks) = (past.troubles, past.risks)
+    correlation.precedents = past.precedents
     correlation.present = answers(isLast: isLast).flatMap { Present($0, about: observations) }
     return CorrelatedLog(
       observations: observations,

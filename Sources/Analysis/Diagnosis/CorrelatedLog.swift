@@ -65,6 +65,17 @@ extension CorrelatedLog {
     OpenIncident(incident, by: analysts[index])
   }
 
+  /// The same for the next round of its trouble.
+  package func precedent(_ incident: Incident, at index: Int) -> Precedent? { Precedent(incident, facts[index]) }
+
+  /// The ids of the earlier lines' incidents that its own continue.
+  package var continuedIncidents: Set<String> { Set(facts.flatMap(\.draft.precedents).map(\.incident.id)) }
+
+  /// The times of its incidents that are only the last rounds of a finished one of the earlier lines.
+  package var toldTimes: Set<Window> {
+    Set(zip(incidents, facts).filter { $1.draft.isTold }.map { Window(from: $0.0.startedAt, to: $0.0.endedAt) })
+  }
+
   /// Whether writes may have failed for longer than the lines with times show.
   public var needsTimes: Bool {
     let isVague = incidents.contains { incident in

@@ -24,6 +24,8 @@ public struct CorrelationOptions: Hashable, Sendable {
   package var openTroubles: [TroubleEpisode] = []
   /// The lasting troubles of earlier lines.
   package var earlierRisks: [Incident] = []
+  /// The last other incidents of earlier lines, in time order.
+  package var precedents: [Precedent] = []
   /// What the cluster answered after the last line.
   package var present: Present?
 

@@ -12,8 +12,9 @@ struct DiagnosisStages {
   func episodes(with landmarks: [Landmark]) -> (writes: WritesTrack, facts: [IncidentFacts]) {
     let disturbances = observations.disturbances
     let writes = WritesTrack(observations, disturbances: disturbances)
-    let drafts = Segmentation(observations: observations, writes: writes, quietPeriod: options.quietPeriod)
+    let singles = Segmentation(observations: observations, writes: writes, quietPeriod: options.quietPeriod)
       .drafts(from: disturbances)
+    let drafts = Recurrence(observations: observations, precedents: options.precedents).joined(singles)
     func facts(of drafts: [IncidentDraft]) -> [IncidentFacts] {
       zip(drafts, drafts.dropFirst().map(Optional.some) + [nil]).map { draft, next in
         IncidentFacts(draft: draft, observations: observations, writesAtEnd: writes.atEnd, until: next?.start)
@@ -73,14 +74,18 @@ struct DiagnosisStages {
   func risks(in lines: TroubleReader, besides incidents: [Incident], _ facts: [IncidentFacts], writes: WritesTrack)
     -> [RiskSpan]
   {
-    let spans = RiskReader(observations, lines, besides: incidents).spans(after: options.earlierRisks)
-    return spans.map { span in
+    func answered(_ span: RiskSpan) -> RiskSpan {
       var span = span
       if let present, span.end == nil, present.isOver(span) == true { span.end = max(present.at, span.latest) }
+      return span
+    }
+    let rounds = RiskReader(observations, lines, besides: incidents).rounds(after: options.earlierRisks)
+    let series = RiskSeries(until: observations.lastAt) { zip(incidents, facts).contains(where: $0.isPart) }
+    return series.joined(rounds.map(answered)).map { joined in
+      var span = answered(joined)
       let isPasted =
         observations.isExcerpt && writes.atEnd != .work && observations.lastAt < span.began + Horizon.series
-      span.isIncident =
-        span.earlier != nil || span.began.isDated && !isPasted && !zip(incidents, facts).contains(where: span.isPart)
+      span.isIncident = span.earlier != nil || span.isIncident && span.began.isDated && !isPasted
       return span
     }
   }

@@ -5,7 +5,7 @@ public import Reading
 /// Chooses the events of a long log to discard.
 ///
 /// Mostly it is enough to reduce runs to their spans, and the log is still analysed as one. If too much has happened for
-/// that, it is cut outside incidents; only an incident that fills all is cut in two, at best where writes work.
+/// that, it is cut outside incidents; only an incident that fills all is cut, at best between two of its rounds.
 public struct EventCut: Sendable {
   /// The analysis of all events, or of those before the cut if `isSplit`, without the events.
   private(set) var result: AnalysisResult
@@ -15,7 +15,7 @@ public struct EventCut: Sendable {
   private(set) var boundary = Instant(milliseconds: .min / 2)
   /// The time of the first event that is left, if older ones are discarded.
   private(set) var beginning = Instant(milliseconds: .min / 2)
-  /// Whether the cut goes through an incident, whose rest will be reported as another one.
+  /// Whether the cut goes through an incident, whose rest is analysed apart.
   private(set) var isSplit = false
   private(set) var discarded: [EventPlace] = []
   /// Nothing is discarded from this instant on.
@@ -56,11 +56,13 @@ public struct EventCut: Sendable {
     self.result.events = []
     (runs, recent) = (Runs(keeping: []), order.instant(at: latest))
     if !fold(events, order, before: latest, incidentsLeft) {
-      let working = order.place(of: incidents.workingInstant(before: order.instant(at: latest)))
+      let outages = incidents.flatMap(\.outages)
+      let spells = result.pasts.flatMap(\.open).flatMap(\.spells)
+      let lulls = [outages + spells, outages].map { order.place(of: $0.lull(before: order.instant(at: latest))) }
       // The first half of the kept events only serves as context for the incidents after it.
       let next = incidents.quietInstant(before: order.instant(at: order.end - (order.end - latest) / 2))
       isSplit = !isWorthwhile && next < order.instant(at: latest)
-      let first = isWorthwhile ? quiet : isSplit && working >= earliest ? working : latest
+      let first = isWorthwhile ? quiet : lulls.first { isSplit && $0 >= earliest } ?? latest
       runs = Runs(keeping: order.places.map { $0 ?? -1 >= first })
       beginning = order.instant(at: first)
       boundary = max(beginning, next)

@@ -94,7 +94,9 @@ public struct History: Sendable {
   /// Removes the oldest resolved incidents beyond a count, as no later line can change them.
   public mutating func retire(beyond count: Int) -> [Incident] {
     let all = pasts.flatMap(\.closed).sorted { $0.startedAt < $1.startedAt }
-    let old = all.dropLast(count).filter { $0.status == .resolved }
+    let old = all.dropLast(count).filter { incident in
+      incident.status == .resolved && !pasts.contains { $0.mayContinue(incident, after: boundary) }
+    }
     let ids = Set(old.map(\.id))
     for place in pasts.indices where !old.isEmpty { pasts[place].closed.removeAll { ids.contains($0.id) } }
     retired += old.count
@@ -132,7 +134,10 @@ public struct History: Sendable {
       "from \($0.lowerBound.rfc3339) to \($0.upperBound.rfc3339), most repeated lines are only counted, because there are so many"
     }
     if wasSplit {
-      warnings.append("trouble that went on for very many lines is reported as several incidents in a row")
+      warnings.append(
+        "trouble that went on for very many lines is analysed in parts: a finding may describe only one of them, and "
+          + "different faults are several incidents in a row"
+      )
     }
     if !sourceReports.entries.isEmpty {
       var all = sourceReports

@@ -6,19 +6,21 @@ extension Incident {
   private static let aftermath = 900.0
 
   /// The periods without writes, or without a server in the proxy, in no order.
-  fileprivate var outages: [(from: Instant, to: Instant?)] {
+  var outages: [Window] {
     let writes = impact.writeOutages
     let routing = phases.filter { phase in
       guard phase.name == .routingOutage, let end = phase.to else { return false }
       return !writes.contains { $0.from <= phase.from && end <= $0.to ?? end }
     }
-    return writes.map { ($0.from, $0.to) } + routing.map { ($0.from, $0.to) }
+    return writes.map { Window(from: $0.from, to: $0.to) } + routing.map { Window(from: $0.from, to: $0.to) }
   }
 
   /// Whether both incidents, and all their outages, begin and end at the same times.
+  ///
+  /// A lasting trouble must also keep the finding that it returns, which decides when it ends.
   func hasTimes(of other: Incident) -> Bool {
-    id == other.id && status == other.status && endedAt == other.endedAt
-      && outages.elementsEqual(other.outages) { $0 == $1 }
+    id == other.id && status == other.status && endedAt == other.endedAt && outages == other.outages
+      && (risk == nil || findings.count == other.findings.count)
   }
 
   /// The periods whose lines concern the incident; the last one has no end if writes still fail.
@@ -28,15 +30,14 @@ extension Incident {
     guard risk == nil else { return [] }
     guard status != .ongoing, let endedAt else { return [(startedAt, nil)] }
     guard endedAt.seconds(since: startedAt) > Self.aftermath else { return [(startedAt, endedAt)] }
-    return ([(startedAt, startedAt)] + outages).map { ($0, $1?.advanced(bySeconds: Self.aftermath)) }
-      + [(endedAt, endedAt)]
+    let times = [Window(from: startedAt, to: startedAt)] + outages
+    return times.map { ($0.from, $0.to?.advanced(bySeconds: Self.aftermath)) } + [(endedAt, endedAt)]
   }
 
   /// The instants at which something began or ended.
   var moments: [Instant] {
-    ([(from: startedAt, to: endedAt)] + outages + phases.map { ($0.from, $0.to) }).flatMap { [$0, $1] }.compactMap(
-      \.self
-    )
+    let times = [Window(from: startedAt, to: endedAt)] + outages + phases.map { Window(from: $0.from, to: $0.to) }
+    return times.flatMap { [$0.from, $0.to] }.compactMap(\.self)
   }
 }
 
@@ -51,13 +52,15 @@ extension [Incident] {
     }
     return quiet
   }
+}
 
-  /// The latest instant, up to a given one, outside all outages.
+extension [Window] {
+  /// The latest instant, up to a given one, outside all of them.
   ///
-  /// Between two of them it is at most the middle, so that lines on both sides of it show that writes work.
-  func workingInstant(before instant: Instant) -> Instant {
+  /// Between two of them it is at most the middle, so that lines on both sides of it show that all is well.
+  func lull(before instant: Instant) -> Instant {
     var (working, back) = (Window.always.from, Window.always.from)
-    for (index, outage) in flatMap(\.outages).sorted(by: { $0.from < $1.from }).enumerated() {
+    for (index, outage) in sorted(by: { $0.from < $1.from }).enumerated() {
       if index > 0, back < outage.from {
         working = Swift.min(instant, back.advanced(bySeconds: outage.from.seconds(since: back) / 2))
       }

@@ -6,12 +6,18 @@ import Remediation
 struct Past: Sendable {
   /// The names of its sources, by which the later lines of the cluster are found.
   private(set) var sources: Set<String> = []
-  /// No later line changes them.
+  /// Only the return of their trouble changes them.
   var closed: [Incident] = []
   private(set) var open: [OpenIncident] = []
   private(set) var troubles: [TroubleEpisode] = []
   /// The lasting troubles that are not over, which the next lines tell again.
   private var lasting: [Incident] = []
+  /// The last incidents, which the next lines may continue, in time order.
+  private(set) var precedents: [Precedent] = []
+  /// The ids of those that the next lines have taken over.
+  private var continued: Set<String> = []
+  /// The times of incidents in the next lines that only repeat the last rounds of a closed one.
+  private var told: Set<Window> = []
   /// The members and the findings that are over, without incidents.
   private var frame: Report?
   /// For the last states of lost members.
@@ -30,6 +36,7 @@ struct Past: Sendable {
 
   /// Each holds the events of its time.
   private static let mostOpen = 8
+  private static let mostPrecedents = 16
 
   init(stored incidents: [Incident] = []) {
     for incident in incidents { add(incident, OpenIncident(stored: incident)) }
@@ -72,7 +79,15 @@ struct Past: Sendable {
   /// Continues the open incidents by the next lines.
   func followed(by log: CorrelatedLog) -> Past {
     var next = self
-    next.open = open.map { $0.followed(by: log, afterSilence: isBeforeSilence) }
+    let continued = log.continuedIncidents
+    (next.continued, next.told) = (continued, log.toldTimes)
+    if !continued.isEmpty {
+      next.closed.removeAll { continued.contains($0.id) }
+      next.precedents.removeAll { continued.contains($0.incident.id) }
+    }
+    next.open = open.filter { !continued.contains($0.incident.id) }.map {
+      $0.followed(by: log, afterSilence: isBeforeSilence)
+    }
     return next
   }
 
@@ -88,6 +103,8 @@ struct Past: Sendable {
 
   /// Whether an incident of the next lines is not one of its own, or further trouble of a member that those lost.
   func lacks(_ incident: Incident) -> Bool {
+    guard !told.contains(Window(from: incident.startedAt, to: incident.endedAt)) else { return false }
+    guard !continued.contains(incident.id) else { return true }
     guard incident.startedAt >= boundary else { return false }
     guard incident.kind == .replicaOutage, !isBeforeSilence else { return true }
     return !incident.phases.contains { phase in
@@ -99,8 +116,9 @@ struct Past: Sendable {
   func whole(_ later: Report) -> Report {
     guard !isEmpty || boundary > Window.always.from else { return later }
     var report = framed(later)
-    report.incidents =
-      (closed + open.map(\.incident)).sorted { $0.startedAt < $1.startedAt } + later.incidents.filter(lacks)
+    report.incidents = (closed + open.map(\.incident) + later.incidents.filter(lacks)).sorted {
+      $0.startedAt < $1.startedAt
+    }
     return report
   }
 
@@ -109,6 +127,10 @@ struct Past: Sendable {
     var grounds = log.grounds
     guard !isEmpty else { return grounds }
     grounds.incidents.removeAll { $0.status != .ongoing && !lacks($0) }
+    for awaited in open where awaited.probation != nil {
+      grounds.incidents.insert(awaited.incident, at: 0)
+      grounds.probations[awaited.incident.id] = awaited.probation
+    }
     var past = Grounds.Past()
     (past.retired, past.silence) = (retired, silence)
     let well = report.cluster.members.filter { $0.stateAtEnd.isFine && log.doubted[$0.name] == nil }.map(\.name)
@@ -132,10 +154,13 @@ struct Past: Sendable {
 
   mutating func add(_ report: Report, risks: [Incident], on log: CorrelatedLog, _ context: AdviceContext) {
     lasting = []
+    let ids = Set(risks.map(\.id))
+    if !ids.isEmpty { closed.removeAll { ids.contains($0.id) } }
     for incident in risks { add(incident, nil) }
     let news = report.incidents.enumerated().filter { lacks($1) }
     for earlier in exchange(&open, with: []) { add(earlier.incident, earlier) }
     for (index, incident) in news { add(incident, log.open(incident, at: index)) }
+    keep(news.compactMap { log.precedent($1, at: $0) })
     frame = framed(report.over)
     (advice, doubted, troubles) = (context, log.doubted, log.troubles.filter(\.isOpen))
     heard.formUnion(log.coverage.joined().compactMap(\.member))
@@ -143,17 +168,30 @@ struct Past: Sendable {
     isBeforeSilence = false
   }
 
+  private mutating func keep(_ further: [Precedent]) {
+    let latest = (precedents + further).sorted { $0.lastAt < $1.lastAt }.suffix(Self.mostPrecedents)
+    precedents = latest.sorted { $0.incident.startedAt < $1.incident.startedAt }
+  }
+
+  /// Whether lines from an instant on could open a closed incident again.
+  func mayContinue(_ incident: Incident, after instant: Instant) -> Bool {
+    guard incident.risk == nil else { return TroubleRounds.isReturn(at: instant, after: incident.endedAt) }
+    return precedents.contains { $0.incident.id == incident.id && $0.mayRecur }
+  }
+
   /// Leaves out the incidents that will be found again in the events that stay.
   mutating func end(at instant: Instant) {
     closed.removeAll { $0.startedAt >= instant }
     lasting.removeAll { $0.startedAt >= instant }
     open.removeAll { $0.incident.startedAt >= instant }
+    precedents.removeAll { $0.incident.startedAt >= instant || $0.lastAt + Horizon.memory <= instant }
   }
 
   /// For two whose later lines are no longer told apart.
   mutating func merge(_ other: Past) {
     chain = other.chain ?? chain
     lasting += other.lasting
+    keep(other.precedents)
     (closed, open, troubles) = (closed + other.closed, open + other.open, troubles + other.troubles)
     (sources, heard) = (sources.union(other.sources), heard.union(other.heard))
     doubted.merge(other.doubted) { own, _ in own }

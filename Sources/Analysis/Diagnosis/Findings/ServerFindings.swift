@@ -157,7 +157,8 @@ extension IncidentFacts {
 
   /// A further sentence on how often the member's server has crashed; nil for a single crash.
   func repeatedCrashes(of member: String?) -> String? {
-    let count = episode(.crashRestart, of: member)?.count ?? 0
+    let earlier = member == subject ? draft.precedents.reduce(0) { $0 + $1.crashes } : 0
+    let count = earlier + (episode(.crashRestart, of: member)?.count ?? 0)
     return count > 1 ? "This happened \(count) times." : nil
   }
 }

@@ -20,10 +20,10 @@ struct ImpactReader {
     // Other clients may have written to the second primary.
     if lostWrites.scope != nil, [.proven, .possible].contains(dualPrimary) { lostWrites.scope = .loggedClients }
     return Impact(
-      writeOutage: longest(writes),
-      otherWriteOutages: allButLongest(writes),
-      readOutage: longest(reads),
-      otherReadOutages: allButLongest(reads),
+      writeOutage: writes.longest,
+      otherWriteOutages: writes.allButLongest,
+      readOutage: reads.longest,
+      otherReadOutages: reads.allButLongest,
       readOnlyWindow: readOnlyWindow,
       routingOutage: routingOutage,
       failedWrites: isCounted ? failedWrites.values.reduce(0, +) : nil,
@@ -65,15 +65,6 @@ struct ImpactReader {
       maximum: maximum?.roundedToMilliseconds,
       observedBy: observer
     )
-  }
-
-  private func longest(_ windows: [ImpactWindow]) -> ImpactWindow? {
-    windows.max { ($0.duration ?? .infinity) < ($1.duration ?? .infinity) }
-  }
-
-  private func allButLongest(_ windows: [ImpactWindow]) -> [ImpactWindow] {
-    let longest = longest(windows)
-    return windows.filter { $0 != longest }
   }
 
   func window(of outage: WriteOutage) -> ImpactWindow {
@@ -148,6 +139,15 @@ struct ImpactReader {
       during: facts.draft.course
     )
     return strays.isEmpty || verdict == .proven ? verdict : .possible
+  }
+}
+
+extension [ImpactWindow] {
+  var longest: ImpactWindow? { self.max { ($0.duration ?? .infinity) < ($1.duration ?? .infinity) } }
+
+  var allButLongest: [ImpactWindow] {
+    let longest = self.longest
+    return filter { $0 != longest }
   }
 }
 

@@ -11,6 +11,24 @@ struct IncidentAnalyst: Sendable {
 
   /// The incident for the report; `remediation` is left empty.
   func incident(followedBy sequel: Sequel? = nil) -> Incident {
+    let own = ownIncident(followedBy: sequel)
+    let earlier = facts.draft.precedents.map(\.incident)
+    guard let first = earlier.first else { return own }
+    var whole = (earlier.dropFirst() + [own]).reduce(first) { $1.continuing($0) }
+    let words = IncidentWords(
+      facts: facts,
+      impact: whole.impact,
+      rootCause: whole.rootCause,
+      findings: whole.findings,
+      goesOn: options.goesOn,
+      sequel: sequel
+    )
+    (whole.title, whole.shortTitle, whole.summary) = (words.title, words.shortTitle, words.summary)
+    return whole
+  }
+
+  /// Without the rounds whose lines were discarded.
+  private func ownIncident(followedBy sequel: Sequel?) -> Incident {
     var impact = ImpactReader(facts: facts).impact(present: options.present)
     if let present = options.present { impact.lostWrites.learn(from: present, about: facts) }
     let findings = FindingDetectors(facts: facts, lostWrites: impact.lostWrites).findings()
@@ -73,7 +91,7 @@ struct IncidentAnalyst: Sendable {
   }
 
   /// A silence is part of no outage; it only bounds its length.
-  private static func bound(_ impact: inout Impact, _ downtime: inout [DowntimeSegment], by end: Instant) {
+  static func bound(_ impact: inout Impact, _ downtime: inout [DowntimeSegment], by end: Instant) {
     guard var outage = impact.writeOutage, outage.to == nil else { return }
     let heard = max(outage.from + (outage.minimum ?? 0), downtime.last?.from ?? outage.from)
     (outage.to, outage.duration) = (heard, heard.seconds(since: outage.from))

@@ -12,6 +12,14 @@ public struct IncidentDraft: Hashable, Sendable {
   var assignedOutages: Set<Window> = []
   /// Nil unless the trouble is expected to return.
   var probation: Probation?
+  /// When its trouble was there, in time order; empty unless it recurs.
+  var spells: [Window] = []
+  /// Nil if only landmarks show it.
+  var outline: Outline?
+  /// The incidents of discarded lines that it continues, in time order.
+  var precedents: [Precedent] = []
+  /// Whether a finished incident of discarded lines has all its rounds already.
+  var isTold = false
   /// When the last of several joined incidents began.
   private(set) var lastRoundAt: Instant?
 
@@ -41,6 +49,19 @@ public struct IncidentDraft: Hashable, Sendable {
     part.start = first
     return part
   }
+
+  /// The times of its problems, in order and apart; a standby may stay away through all rounds of other trouble.
+  var disturbedTimes: [Window] {
+    let areReplicasAside = !isReplicaOnly
+    let windows = disturbances.filter { !(areReplicasAside && $0.isReplicas) }.map(\.window)
+    return windows.sorted { $0.from < $1.from }.reduce(into: []) { times, next in
+      guard let last = times.last, last.overlaps(next) else { return times.append(next) }
+      times[times.count - 1] = last.around([next])
+    }
+  }
+
+  /// With those of the incidents that it continues.
+  var crashes: Int { precedents.reduce(disturbances.count(where: \.isCrash)) { $0 + $1.crashes } }
 
   /// The time in which clients could not work.
   var trouble: Window { Window(from: start, to: serviceEnd) }

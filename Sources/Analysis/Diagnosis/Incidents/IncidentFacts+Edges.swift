@@ -44,7 +44,7 @@ extension IncidentFacts {
 
   /// How often the primary crashed, if that was a loop.
   var crashLoop: Int? {
-    let count = draft.disturbances.count(where: \.isCrash)
+    let count = draft.crashes
     return kind == .primaryOutage && count >= 3 ? count : nil
   }
 }

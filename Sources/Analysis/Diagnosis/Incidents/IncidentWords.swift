@@ -270,7 +270,8 @@ struct IncidentWords {
   }
 
   private var whatFailed: String {
-    let start = facts.milestones.faultAt ?? facts.start
+    let first = facts.draft.precedents.first?.incident
+    let start = first.map { $0.milestones.faultAt ?? $0.startedAt } ?? facts.milestones.faultAt ?? facts.start
     let when = start.isDated ? " at " + start.dateAndTime : ""
     return opening(when) + " " + (rootCause.conclusion ?? "The log does not show the cause.")
   }

@@ -22,6 +22,9 @@ package struct OpenIncident: Sendable {
   /// The members that are not back, and when they were lost.
   package private(set) var losses: [String: Instant]
 
+  /// Why it is open although the later lines do not show its trouble, as a clause that can follow "but".
+  package private(set) var probation: String?
+
   package var facts: IncidentFacts? { analyst?.facts }
 
   /// Nil if no later line could end it.
@@ -33,11 +36,21 @@ package struct OpenIncident: Sendable {
       }
     }
     losses = Dictionary(lost ?? incident.losses, uniquingKeysWith: max)
-    let isOnProbation = analyst?.facts.isOnProbation ?? (incident.status == .degraded && incident.endedAt == nil)
+    let isOnProbation =
+      analyst.map { $0.facts.draft.probation != nil } ?? (incident.status == .degraded && incident.endedAt == nil)
     guard incident.status == .ongoing || !losses.isEmpty || isOnProbation else { return nil }
   }
 
   package init?(stored incident: Incident) { self.init(incident, by: nil) }
+
+  /// When its trouble was there, in time order; empty unless it recurs.
+  package var spells: [Window] { facts?.draft.spells ?? [] }
+
+  /// The rounds of a trouble that was expected to return where its own lines end.
+  private var rounds: TroubleRounds? {
+    guard let facts, let rounds = facts.draft.probation?.rounds, rounds.count > 1 else { return nil }
+    return rounds.closed(at: facts.lastAt)
+  }
 
   /// Whether it has lost a member that was not back at an instant.
   package func misses(_ member: String, at instant: Instant) -> Bool {
@@ -54,12 +67,17 @@ package struct OpenIncident: Sendable {
     }
     var sequel = Sequel(returns: next.returns, lastAt: later.observations.lastAt)
     sequel.doWritesFail = state.writes?.current == .fail
-    if incident.status == .degraded {
+    let awaited = afterSilence ? nil : rounds
+    let isExpected = awaited?.isExpected(at: sequel.lastAt) == true
+    next.probation = isExpected ? facts?.draft.probation?.clause : nil
+    if isExpected {
+      sequel.end = nil
+    } else if incident.status == .degraded {
       sequel.end = next.losses.isEmpty ? next.returns.values.max() ?? facts?.end ?? sequel.lastAt : nil
     } else if state.isAtWork, isOver(in: later) {
       let first = later.observations.firstAt
       let rest = later.incidents.last { $0.startedAt < first + later.observations.timing.failover }?.endedAt
-      sequel.end = max(incident.startedAt, afterSilence ? first : rest ?? sequel.lastAt)
+      sequel.end = max(incident.startedAt, afterSilence ? first : awaited?.last.to ?? rest ?? sequel.lastAt)
       sequel.hasEndedUnseen = afterSilence
     }
     next.incident = analyst?.incident(followedBy: sequel) ?? sequel.end.map(incident.closed) ?? incident

@@ -9,7 +9,7 @@ struct OutageAccounts {
   private(set) var others: [OutageAccount] = []
 
   /// Each takes a pass over the incident, and a crash loop may have thousands.
-  private static let most = 8
+  static let most = 8
 
   init(facts: IncidentFacts, findings: [Finding], values: SettingValues, longest: ImpactWindow?) {
     let whole = RootCauseReader(facts: facts, findings: findings).rootCause()

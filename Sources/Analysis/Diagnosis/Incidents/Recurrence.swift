@@ -1,95 +1,98 @@
 import Algorithms
 import Model
 
-/// Joins the incidents of a trouble that keeps returning, and keeps that incident open between its rounds.
+/// Joins the incidents of a trouble that keeps returning by the rule of `TroubleRounds`, and keeps the result open between them.
 struct Recurrence {
   let observations: Observations
+  /// The last incidents of lines that were discarded, in time order.
+  let precedents: [Precedent]
 
-  /// What the rounds of one trouble have in common.
-  private struct Fault: Hashable {
-    let kind: Disturbance.Kind
-    let member: String?
-    let isShortage: Bool
-
-    /// Nil for a change of the leader or a stop of the whole stack, each of which has its own story.
-    init?(of draft: IncidentDraft) {
-      guard draft.changes.isEmpty, draft.stackStop == nil else { return nil }
-      let parts = draft.disturbances
-      let main =
-        parts.first(where: \.stopsWrites) ?? parts.first(where: \.isTrigger) ?? parts.first { $0.kind != .client }
-        ?? parts[0]
-      (kind, member) = (main.kind, main.member)
-      isShortage = main.isShortage || kind == .poolerFailing && main.evidence.allSatisfy { $0.reason == .tooMany }
-    }
-
-    func rounds(in draft: IncidentDraft) -> [Window] {
-      draft.disturbances.filter { $0.kind == kind && $0.member == member }.map(\.window)
-    }
-
-    /// A resource that runs out again was never freed, while two other failures may be chance or a test.
-    var fewestRounds: Int { isShortage ? 2 : 3 }
+  /// Incidents in a row that have the same fault.
+  private struct Series {
+    var outline: Outline
+    var precedents: [Precedent] = []
+    var drafts: [IncidentDraft] = []
   }
 
   /// `drafts` and the result are in time order.
   func joined(_ drafts: [IncidentDraft]) -> [IncidentDraft] {
-    var series: [(fault: Fault?, drafts: [IncidentDraft])] = []
-    var running: [Fault: Int] = [:]
-    for draft in drafts {
-      let fault = isRequested(draft) ? nil : Fault(of: draft)
-      // A shortage goes on beside other trouble, but not beyond a restart or a failover.
-      let isRestart = draft.disturbances.contains(where: \.stopsWrites)
-      running = running.filter { $0.key == fault || fault?.isShortage == true || $0.key.isShortage && !isRestart }
-      if let fault, let index = running[fault], let end = series[index].drafts.last?.serviceEnd,
-        draft.start <= end + Horizon.recurrence
+    let (fresh, told) = drafts.map(withoutToldRounds).partitioned(by: \.isTold)
+    let singles =
+      precedents.map { Series(outline: $0.outline, precedents: [$0]) }
+      + fresh.map { Series(outline: outline(of: $0), drafts: [$0]) }
+    var series: [Series] = []
+    var running: [Outline.Fault: Int] = [:]
+    for next in singles {
+      let fault = next.outline.fault
+      running = running.filter { !next.outline.interrupts(series[$0.value].outline) }
+      if let index = fault.flatMap({ running[$0] }),
+        TroubleRounds.isReturn(at: next.outline.start, after: series[index].outline.end)
       {
-        series[index].drafts.append(draft)
+        series[index].outline.append(next.outline)
+        series[index].precedents += next.precedents
+        series[index].drafts += next.drafts
         continue
       }
       if let fault { running[fault] = series.count }
-      series.append((fault, [draft]))
+      series.append(next)
     }
-    return series.enumerated().flatMap { index, part in
-      part.fault.map { incidents(of: $0, part.drafts, mayReturn: running[$0] == index) } ?? part.drafts
-    }.sorted { $0.start < $1.start }
+    let joined = series.enumerated().flatMap { incidents(of: $1, mayReturn: running.values.contains($0)) }
+    return (told + joined).sorted { $0.start < $1.start }
   }
 
-  private func isRequested(_ draft: IncidentDraft) -> Bool {
+  private func outline(of draft: IncidentDraft) -> Outline {
     let onset = Window(from: draft.start, to: draft.start).widened(bySeconds: Slack.report)
-    return observations.first(.restartOrder, in: onset) != nil
+    return Outline(of: draft, isRequested: observations.first(.restartOrder, in: onset) != nil)
   }
 
-  private func incidents(of fault: Fault, _ drafts: [IncidentDraft], mayReturn: Bool) -> [IncidentDraft] {
-    let rounds = drafts.flatMap(fault.rounds)
-    guard let first = rounds.first, let last = rounds.last else { return drafts }
-    // The rounds of one incident may be only the stages of its recovery.
-    let isLongLoop = rounds.count >= fault.fewestRounds && last.from >= first.from + Horizon.recent
-    let isRecurring = drafts.count >= fault.fewestRounds || drafts.count == 1 && isLongLoop
+  /// The events that stay after a cut may show the last rounds of a finished incident once more.
+  private func withoutToldRounds(_ draft: IncidentDraft) -> IncidentDraft {
+    guard !precedents.isEmpty, let fault = outline(of: draft).fault,
+      let end = precedents.last(where: { $0.outline.fault == fault && $0.incident.status == .resolved })?.outline.end,
+      draft.start <= end
+    else { return draft }
+    if var rest = draft.keeping({ $0.start > end }), !fault.rounds(in: rest).isEmpty {
+      rest.outages.removeAll { $0.at <= end }
+      return rest
+    }
+    var told = draft
+    told.isTold = draft.serviceEnd != nil
+    return told
+  }
+
+  private func incidents(of series: Series, mayReturn: Bool) -> [IncidentDraft] {
+    guard var whole = series.drafts.first else { return [] }
+    let (fault, rounds) = (series.outline.fault, series.outline.rounds)
     let isStillFull =
-      fault.kind == .diskFull && last.to.map { observations.hasWritten(fault.member, after: $0) } != true
-    guard isRecurring || isStillFull else { return drafts }
-    var whole = drafts[0]
-    for next in drafts.dropFirst() { whole.append(round: next) }
-    let pauses = rounds.adjacentPairs().map { $1.from.seconds(since: $0.to ?? $0.from) }
-    let lastSeen = last.to ?? observations.lastAt
-    guard mayReturn, lastSeen.isDated, observations.lastAt < lastSeen + Horizon.probation(after: pauses) else {
+      fault?.kind == .diskFull && rounds.last.to.map { observations.hasWritten(fault?.member, after: $0) } != true
+    let isCutInTwo = series.precedents.last?.goesOn(in: whole) == true
+    guard series.outline.isRecurring || isStillFull || isCutInTwo else {
+      return series.drafts.map { draft in
+        var single = draft
+        single.outline = outline(of: draft)
+        return single
+      }
+    }
+    for next in series.drafts.dropFirst() { whole.append(round: next) }
+    (whole.outline, whole.precedents) = (series.outline, series.precedents)
+    if series.outline.isRecurring { whole.spells = whole.disturbedTimes }
+    guard series.outline.isRecurring || isStillFull, mayReturn, rounds.isExpected(at: observations.lastAt) else {
       return [whole]
     }
-    whole.probation = Probation(rounds: rounds.count, lastAt: last.from)
+    whole.probation = Probation(rounds: rounds)
     // Otherwise its status would change with every round, and each change sends an alert.
-    if fault.isShortage { whole.serviceEnd = nil }
+    if fault?.isShortage == true { whole.serviceEnd = nil }
     return [whole]
   }
 }
 
 /// A trouble that has not yet stayed away for long enough to be over.
 struct Probation: Hashable, Sendable {
-  let rounds: Int
-  /// When its last round began.
-  let lastAt: Instant
+  let rounds: TroubleRounds
 
   /// Can follow "but".
   var clause: String {
-    guard rounds > 1 else { return "no line shows a write since the disk was full" }
-    return "the trouble keeps returning: \(rounds) times, last at \(lastAt.timeOfDay.prefix(8))"
+    guard rounds.count > 1 else { return "no line shows a write since the disk was full" }
+    return "the trouble keeps returning: \(rounds.count) times, last at \(rounds.last.from.timeOfDay.prefix(8))"
   }
 }

@@ -14,8 +14,17 @@ extension RiskSpan {
     """
 
   private var words: (title: String, harm: String, cause: RootCauseCode) {
+    var told = wordsOfOneRound
+    if isToldInRounds { told.title += " repeatedly" }
+    return told
+  }
+
+  /// The title of a serious error says by itself that it returns.
+  private var isToldInRounds: Bool { isRecurring && risk.code != .repeatedError }
+
+  private var wordsOfOneRound: (title: String, harm: String, cause: RootCauseCode) {
     let name = risk.subject
-    func verb(_ present: String, _ past: String) -> String { end == nil ? present : past }
+    func verb(_ present: String, _ past: String) -> String { end == nil && !isToldInRounds ? present : past }
     let (fails, be) = (verb("fails", "failed"), verb("is", "was"))
     return switch risk.code {
     case .archiving: ("WAL archiving \(fails) on \(name)", "pg_wal grows, and backups lack that WAL", .unknown)
@@ -75,24 +84,41 @@ extension RiskSpan {
 
   /// Why there is no all-clear while it lasts.
   var reservation: Finding {
-    Finding(.atRisk, member: member, by: evidence, words.title + (end == nil ? ": \(words.harm)" : ""))
+    let state = isBetweenRounds && isToldInRounds ? "last at \(latest.timeOfDay.prefix(8))" : words.harm
+    return Finding(.atRisk, member: member, by: evidence, words.title + (end == nil ? ": \(state)" : ""))
+  }
+
+  /// Nil after one round.
+  private var returning: Finding? {
+    let times = linesAroundPause.compactMap(\.at)
+    guard times.count == 2 else { return nil }
+    let pause = durationText(times[1].seconds(since: times[0]))
+    return Finding(
+      .atRisk,
+      member: member,
+      by: linesAroundPause,
+      "The trouble returned after a pause of up to \(pause)"
+    )
   }
 
   /// Whether it began as a part of an incident, and has not outlasted that.
   func isPart(of incident: Incident, _ facts: IncidentFacts) -> Bool {
     let over = incident.status == .resolved ? incident.endedAt : nil
+    let lastSeen = end.map { min($0, expiresQuietly ? latest : $0) }
     // A member that is cut off misses the DCS well before its stream times out.
     let lead = risk.code == .dcsContact ? Horizon.recent : Horizon.trouble
     guard began >= incident.startedAt - lead,
-      over.map({ over in end.map { min($0, expiresQuietly ? latest : $0) <= over + Horizon.trouble } ?? false }) ?? true
+      over.map({ over in lastSeen.map { $0 <= over + Horizon.trouble } ?? false }) ?? true
     else { return false }
     let concerned = risk.code == .slot || risk.code == .dcsMember ? facts.directory.canonical(risk.subject) : member
     if facts.draft.lostMembers.contains(where: { Unnamed.name($0) == concerned }) { return true }
-    // A trouble that returns may stay open for hours, and would hide all others.
-    guard facts.draft.probation == nil else { return false }
     // An upstream does not name the standby that misses WAL.
     guard !facts.draft.isReplicaOnly else { return risk.code == .slot && facts.draft.lostMembers.isEmpty }
-    return began <= facts.draft.serviceEnd ?? began
+    let spells = facts.draft.spells
+    guard facts.draft.probation != nil || !spells.isEmpty else { return began <= facts.draft.serviceEnd ?? began }
+    // A trouble that returns may stay open for hours and would hide all others, so each of its rounds counts alone.
+    guard let spell = spells[..<spells.partitioningIndex { $0.from - lead > began }].last else { return false }
+    return spell.to.map { began <= $0 && lastSeen ?? facts.lastAt <= $0 + Horizon.trouble } ?? true
   }
 
   private var expiresQuietly: Bool { repair == nil }
@@ -104,6 +130,7 @@ extension RiskSpan {
     let ending = end.map {
       "It was over by \($0.dateAndTime)\(expiresQuietly ? ", as no sign of it was left" : "")."
     }
+    let outlook = isBetweenRounds ? "It has not stayed away for long enough to be over." : "No line shows its end."
     var cause = RootCause(code: code, member: member, confidence: 0.9, explanation: explanation, evidence: evidence)
     if code == .unknown { cause.confidence = 0 } else { cause.conclusion = explanation }
     var finding = reservation
@@ -117,14 +144,14 @@ extension RiskSpan {
       severity: .warning,
       title: title,
       shortTitle: title,
-      summary: "\(finding.summary) It began at \(began.dateAndTime). \(ending ?? "No line shows its end.")",
+      summary: "\(finding.summary) It began at \(began.dateAndTime). \(ending ?? outlook)",
       startedAt: began,
       endedAt: end,
       duration: end?.seconds(since: began),
       rootCause: cause,
       milestones: Milestones(faultAt: began),
       impact: .unknown,
-      findings: [finding]
+      findings: [finding, returning].compactMap(\.self)
     )
     incident.risk = risk
     return incident

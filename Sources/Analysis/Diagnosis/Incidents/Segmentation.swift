@@ -29,8 +29,7 @@ struct Segmentation {
     }
     let outages = Set(disturbances.filter { $0.kind == .client }.map(\.window))
     for index in drafts.indices { drafts[index].assignedOutages = outages }
-    let single = withOutages(drafts.filter(isIncident).sorted { $0.start < $1.start })
-    return Recurrence(observations: observations).joined(single)
+    return withOutages(drafts.filter(isIncident).sorted { $0.start < $1.start })
   }
 
   /// Gives each outage to one incident: that of its lost primary, its client's failures, another link, or its time.

@@ -21,8 +21,6 @@ public enum Horizon {
   /// No search goes back further, which keeps long logs linear.
   public static let memory = 3600.0
 
-  /// For how long trouble that has returned after these pauses must stay away to be over.
-  package static func probation(after pauses: [Double]) -> Double {
-    min(recurrence, max(lately, 3 * (pauses.max() ?? recurrence)))
-  }
+  /// For how long trouble that has returned after such a pause must stay away to be over.
+  package static func probation(after pause: Double) -> Double { min(recurrence, max(lately, 3 * pause)) }
 }

@@ -73,6 +73,16 @@ extension RiskReader {
     return removals + (absences.isEmpty ? occurrences.of(.dcsPeerRestored, .dcsReady) : absences.compactMap(\.back))
   }
 
+  /// Whether a repair is somebody's doing, such as a marker or a restart, after which no return is expected.
+  func removesCause(_ repair: Occurrence, of risk: Risk) -> Bool {
+    switch risk.code {
+    case .storage: repair.kind != .serverCheckpoint
+    case .dcsMember: repair.kind == .dcsMemberChanged
+    case .repeatedError: true
+    default: false
+    }
+  }
+
   /// Work that goes on beside a trouble shows its end only once the trouble has paused.
   func proves(_ line: Occurrence, endOf span: RiskSpan) -> Bool {
     if [.clientWriteSucceeded, .serverCheckpoint].contains(line.kind) { return line.at > span.latest + Horizon.series }

@@ -1,7 +1,7 @@
 import Algorithms
 package import Model
 
-/// Joins the signs of lasting troubles and of their repairs into spans.
+/// Joins the signs of lasting troubles and of their repairs into rounds, for `RiskSeries`.
 package struct RiskReader {
   let observations: Observations
   let troubles: TroubleReader
@@ -19,22 +19,26 @@ package struct RiskReader {
   }
 
   /// In time order; `earlier` are the incidents of lines that were discarded.
-  package func spans(after earlier: [Incident]) -> [RiskSpan] {
+  package func rounds(after earlier: [Incident]) -> [RiskSpan] {
     let all = signs.sorted { $0.line.precedes($1.line) }
     let (signs, known) = (Dictionary(grouping: all, by: \.risk), Dictionary(grouping: earlier, by: \.risk))
     let open = earlier.filter { $0.status != .resolved }.compactMap(\.risk)
     return (open + all.map(\.risk).distinct.suffix(Self.mostRisks)).distinct.flatMap { risk in
-      spans(of: risk, signs[risk] ?? [], after: known[risk]?.max { $0.startedAt < $1.startedAt })
-    }.filter { $0.earlier != nil || $0.hasLasted(until: observations.lastAt) }.sorted { $0.began < $1.began }
+      rounds(of: risk, signs[risk] ?? [], after: known[risk]?.max { $0.startedAt < $1.startedAt })
+    }.sorted { $0.began < $1.began }
   }
 
-  private func spans(of risk: Risk, _ signs: [RiskSign], after earlier: Incident?) -> [RiskSpan] {
+  private func rounds(of risk: Risk, _ signs: [RiskSign], after earlier: Incident?) -> [RiskSpan] {
     var repairs = repairs(of: risk, on: signs.first?.line.member ?? earlier?.rootCause.member)[...]
-    var open = earlier.flatMap { $0.status == .resolved ? nil : RiskSpan(risk, of: $0) }
+    var open = earlier.map { RiskSpan(risk, of: $0) }
     let told = earlier?.endedAt ?? open?.latest ?? Window.always.from
     var spans: [RiskSpan] = []
     for next in signs.filter({ $0.line.at > told }).map(Optional.some) + [nil] {
-      if let ended = open.flatMap({ end($0, before: next, by: repairs) }) {
+      // A reload is logged before its errors.
+      let between = repairs.prefix { line in next.map { line.at + Slack.step < $0.line.at } ?? true }
+      if var ended = open.flatMap({ $0.end == nil ? end($0, before: next, by: between) : $0 }) {
+        let latest = ended.latest
+        ended.mending = between.first { $0.at >= latest && removesCause($0, of: risk) }.map(observations.evidence)
         spans.append(ended)
         open = nil
       }
@@ -48,13 +52,9 @@ package struct RiskReader {
   /// Nil if it lasts until the next sign, or else until the end of the log.
   private func end(_ span: RiskSpan, before next: RiskSign?, by repairs: ArraySlice<Occurrence>) -> RiskSpan? {
     guard next?.line.folded == nil else { return nil }
-    // A reload is logged before its errors.
-    let repair = repairs.lazy.prefix { line in next.map { line.at + Slack.step < $0.line.at } ?? true }.first {
-      $0.at >= span.latest && proves($0, endOf: span)
-    }
+    let repair = repairs.first { $0.at >= span.latest && proves($0, endOf: span) }
     var expiry = span.expiry
     if let task = next?.task, span.task != nil { expiry = span.latest + (task == span.task ? Horizon.lately : 0) }
-    if next != nil, span.risk.code == .repeatedError { expiry = span.latest + Horizon.recurrence }
     let now = next?.line.at ?? observations.lastAt
     var ended = span
     ended.end = [repair?.at, expiry.flatMap { $0 < now ? $0 : nil }].compacted().min()

@@ -46,7 +46,7 @@ struct IncidentTracker: Sendable {
     }
   }
 
-  /// Whether the incident can no longer change.
+  /// Whether the incident can no longer change, unless its trouble returns.
   private func isDone(_ index: Int) -> Bool { incidents[index].isArchived && incidents[index].isClosed }
 
   // MARK: - Matching
@@ -106,7 +106,7 @@ struct IncidentTracker: Sendable {
   }
 
   private mutating func revise(_ index: Int, with incident: Incident) -> [LiveMessage] {
-    if isDone(index) {
+    if isDone(index), incident.status == .resolved {
       // The history may have compacted it.
       incidents[index].incident = incident
       return []

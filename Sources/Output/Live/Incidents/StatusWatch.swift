@@ -49,7 +49,7 @@ struct StatusWatch: Sendable {
     guard open == nil, now >= since + Self.patience else { return }
     if let earlier = incident, let end = earlier.endedAt, earlier.rootCause.member == concern.member {
       incident = Self.incident(for: concern, since: earlier.startedAt, in: report)
-      calm = Horizon.probation(after: [since.seconds(since: end)])
+      calm = Horizon.probation(after: since.seconds(since: end))
     } else {
       (incident, calm) = (Self.incident(for: concern, since: since, in: report), Horizon.trouble)
     }

@@ -130,12 +130,12 @@ struct LostWritesReader {
 }
 
 extension LostWrites {
-  fileprivate var gravity: (Int, Int) {
+  var gravity: (Int, Int) {
     let order: [LostWritesVerdict] = [.none, .unknown, .possible, .confirmed]
     return (scope == .allClients ? -1 : order.firstIndex(of: verdict) ?? 0, lower ?? 0)
   }
 
-  fileprivate mutating func removeUpperBounds() {
+  mutating func removeUpperBounds() {
     var losers = ofLoggedClients?.clients.filter { $0.lower > 0 } ?? []
     for index in losers.indices { losers[index].upper = nil }
     (upper, ofLoggedClients) = (nil, losers.isEmpty ? nil : LoggedLoss(losers))
