@@ -88,7 +88,7 @@ package struct CaseBuilder {
     let (redactor, widths) = try redactor(for: whole, inputs, selection)
     let report = redactor.redacted(whole)
     let names = CasePaths.names(
-      of: plan.inputs.flatMap(\.files),
+      of: plan.inputs.flatMap(\.filesInOneFolder),
       hidesUnknown: redaction.hidden.contains(.names),
       rename: redactor.renamed
     )
@@ -118,7 +118,7 @@ package struct CaseBuilder {
   /// Standard input is copied to a file, because it is read more than once.
   private func inputs(of plan: InputPlan, _ folder: inout ScratchFolder) throws -> Inputs {
     let files = plan.inputs.map(\.files)
-    var names = CasePaths.names(of: files.flatMap { $0 })[...]
+    var names = CasePaths.names(of: plan.inputs.flatMap(\.filesInOneFolder))[...]
     var inputs = Inputs()
     for (input, parts) in files.enumerated() {
       var (count, size) = (0, 0)

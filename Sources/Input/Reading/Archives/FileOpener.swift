@@ -1,4 +1,4 @@
-/// Opens files, including those in archives: `ticket.zip/logs/pg1.log`.
+/// Opens files, including split ones and those in archives: `ticket.zip/logs/pg1.log`.
 final class FileOpener {
   /// The deepest nesting of archives that is read.
   static let deepest = 3
@@ -8,12 +8,22 @@ final class FileOpener {
 
   func open(_ path: String) throws(FileError) -> any ByteSource {
     do throws(FileError) {
+      return try openWhole(path)
+    } catch {
+      guard let split = SplitFile(path: path), split.status != nil else { throw error }
+      return try JoinedParts(split)
+    }
+  }
+
+  /// Opens a file that is stored in one piece.
+  func openWhole(_ path: String) throws(FileError) -> any ByteSource {
+    do throws(FileError) {
       return try OpenFile(path)
     } catch {
       guard let archive = Self.archive(in: path) else { throw error }
       let inside = String(path.dropFirst(archive.count + 1))
       if let latest, latest.path == archive, let found = try Self.find(inside, in: latest.reader) { return found }
-      let reader = try ArchiveReader(try OpenFile(archive))
+      let reader = try ArchiveReader(try open(archive))
       latest = (archive, reader)
       if let found = try Self.find(inside, in: reader) { return found }
       throw FileError(reason: "the archive \(archive) has no such file", help: "check the path")

@@ -161,6 +161,9 @@ final class BatchReader {
     if case .encoded(.mail) = wrapping.form, let attachment = FileError.attachment(in: unwrapped?.bytes ?? []) {
       diagnostics.append(InputDiagnostic(file.path, attachment))
     }
+    if case .encoded(.slack) = wrapping.form, SlackMessages(text)?.hasSnippet == true {
+      diagnostics.append(InputDiagnostic(file.path, .slackSnippet))
+    }
     return unwrapped.flatMap { scanner.batch(of: $0, into: &table) }
   }
 

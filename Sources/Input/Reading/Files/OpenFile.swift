@@ -137,9 +137,20 @@ struct FileStatus {
       size = Int(status.size)
       identity = [UInt64(status.deviceID.rawValue), UInt64(status.inode.rawValue)]
     } catch {
-      guard error.code == .notDirectory else { throw FileError(error) }
+      if error.code == .noSuchFileOrDirectory, let whole = SplitFile(path: path)?.status {
+        self = whole
+        return
+      }
+      guard error.code == .notDirectory || Self.isInSplitFile(path) else { throw FileError(error) }
       (kind, size) = (.insideArchive, 0)
     }
+  }
+
+  private static func isInSplitFile(_ path: String) -> Bool {
+    guard let name = path.split(separator: "/").dropLast().first(where: { SplitFile.braces(in: $0) != nil }) else {
+      return false
+    }
+    return SplitFile(path: String(path[..<name.endIndex]))?.status != nil
   }
 
   static func isLink(_ path: String) -> Bool {

@@ -10,6 +10,8 @@ public struct InputScanner: Sendable {
   private static let fewestLines = 20_000
   private var router: LineRouter
   private var textRepair: TextRepair?
+  private var sheetRows: SheetRows?
+  private var hasLostSeconds = false
   private let unwraps: Bool
   private var hasPackedPart = false
 
@@ -45,9 +47,10 @@ public struct InputScanner: Sendable {
     return take(into: &table, isDue: true, isLast: true)
   }
 
-  /// A warning if gzip or an archive follows the text, as after `cat app.log app.log.2.gz`, or if the lines are cut off.
+  /// A warning if gzip or an archive follows the text, as after `cat app.log app.log.2.gz`, or if the lines are damaged.
   mutating func complaint(path: String) -> InputDiagnostic? {
     if exchange(&hasPackedPart, with: false) { return InputDiagnostic(path, .mixedForms) }
+    if exchange(&hasLostSeconds, with: false) { return InputDiagnostic(path, .lostSeconds) }
     return router.cutWidth.map { width in
       let reason = "lines are cut off after \(width) characters, so that their ends are missing"
       let help = "export or print them whole: journalctl --no-pager, or less without -S"
@@ -70,6 +73,11 @@ public struct InputScanner: Sendable {
     }
     hasPackedPart = hasPackedPart || block.hasControls && block.lines.contains { Self.isPacked(block.bytes[$0.range]) }
     block.clean()
+    if isFirst {
+      let beginning = block.beginning
+      (sheetRows, hasLostSeconds) = (Wrapping.sheetRows(in: beginning), SheetRows.hasLostSeconds(beginning))
+    }
+    if let sheetRows { block.join(sheetRows) }
     let repair = textRepair ?? TextRepair(lookingAt: block.beginning)
     textRepair = repair
     block.repair(with: repair)

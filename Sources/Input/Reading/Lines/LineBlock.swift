@@ -25,6 +25,10 @@ struct LineBlock: Sendable {
     }
   }
 
+  mutating func join(_ rows: SheetRows) {
+    shortenLines { bytes, line in rows.apply(to: &bytes, line.lowerBound, line.upperBound) }
+  }
+
   mutating func repair(with repair: TextRepair) {
     if !repair.isEmpty { shortenLines { bytes, line in repair.apply(to: &bytes, line.lowerBound, line.upperBound) } }
   }

@@ -28,10 +28,15 @@ struct LogFileName: Hashable {
     var parts = path.split(separator: "/").map(String.init)
     stem = parts.popLast() ?? path
     folder = (path.hasPrefix("/") ? "/" : "") + parts.list(separator: "/")
+    if let braces = SplitFile.braces(in: stem[...]) {
+      let whole = Self.withoutPartWord(Self.withoutSeparators(stem[..<braces.startIndex]))
+      stem = String(whole.isEmpty ? "log" : whole) + String(stem[braces.endIndex...])
+    }
     _ = cut([".gz", ".zst", ".zstd", ".xz", ".bz2", ".lz4"])
     // `app.log.1` and `app.log-20261123`, but not `app-20261123.log`, whose extension hides the date.
     cutNumber()
     if piece == .current { cutDate() }
+    if piece == .current { cutUnixTime() }
     let endings = [".log", ".txt", ".csv", ".json", ".jsonl", ".ndjson", ".out", ".err", ".stdout", ".stderr"]
     suffix = String(cut(endings).dropFirst())
     if piece == .current { cutDate(isAll: true) }
@@ -52,6 +57,17 @@ struct LogFileName: Hashable {
     let names = folders.first?.split(separator: "_") ?? []
     guard folders.count == 2, names.count == 3, stem.utf8.allSatisfy(\.isDigit) else { return nil }
     return (String(names[1]), folderName)
+  }
+
+  /// `pg1.log` for `pg1.log.part`, with which the parts of a split file may begin.
+  static func withoutPartWord(_ prefix: Substring) -> Substring {
+    let word = prefix.suffix(prefix.reversed().prefix(while: \.isLetter).count)
+    let isPartWord = ["part", "chunk", "split", "piece"].contains(word.lowercased())
+    return isPartWord ? withoutSeparators(prefix.dropLast(word.count)) : prefix
+  }
+
+  static func withoutSeparators(_ prefix: Substring) -> Substring {
+    prefix.dropLast(prefix.reversed().prefix { "-_.".contains($0) }.count)
   }
 
   /// Removes and returns one of the endings; empty if there is none, or nothing before it.
@@ -83,6 +99,13 @@ struct LogFileName: Hashable {
     guard end > 0 || isAll else { return }
     stem = String(decoding: bytes[..<end], as: UTF8.self)
     piece = .dated(String(decoding: bytes[start...].filter(\.isDigit), as: UTF8.self))
+  }
+
+  /// Removes what logrotate's `dateformat -%s` appends to the extension.
+  private mutating func cutUnixTime() {
+    let (digits, rest) = (stem.suffix(10), Self.withoutSeparators(stem.dropLast(10)))
+    guard rest.hasSuffix(".log"), digits.utf8.allSatisfy(\.isDigit) else { return }
+    (stem, piece) = (String(rest), .dated(String(digits)))
   }
 
   /// `YYYYMMDD` or `YYYY-MM-DD`.

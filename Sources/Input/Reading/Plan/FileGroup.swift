@@ -7,7 +7,10 @@ struct FileGroup {
   var firstStamp: Stamp? { files.lazy.compactMap { $0.firstStamp }.first }
 
   /// Groups rotated files; each group takes the position of its first piece.
-  static func groups(of files: [PlannedFile]) -> [FileGroup] {
+  static func groups(of found: [PlannedFile]) -> [FileGroup] {
+    var files = found
+    let folders = OldFolders(found.map(\.name))
+    for index in files.indices { files[index].name.folder = folders.home(of: found[index].name) }
     let groups = Dictionary(grouping: files.indices) { index in
       files[index].isRead ? files[index].name.key : "stream \(files[index].path)"
     }
@@ -43,7 +46,8 @@ struct FileGroup {
 
   /// `nodes` is the result of `foldersOfNodes`.
   func input(_ index: Int, nodes: Set<String>) -> InputPlan.Input {
-    let path = files[0].path
+    // The analysis takes the folder of this path for that of the log.
+    let path = (files.first { LogFileName(path: $0.path).folder == name.folder } ?? files[0]).path
     // A shell's `<(…)` is /dev/fd/63, whose number says nothing.
     let isNameless = path == "-" || path.hasPrefix("/dev/")
     let named = SourceName(file: name, isFolderTelling: nodes.contains(name.folder))

@@ -16,9 +16,14 @@ struct FileSearch {
   private(set) var stored: [(path: String, kind: InputKind)] = []
   /// The identities of the folders searched, and the links to folders in them.
   private(set) var (folders, links): ([[UInt64]?], [String]) = ([], [])
+  /// False for files that are followed, which must be opened by their own paths.
+  private let joinsParts: Bool
+  /// Each split file in an archive takes another pass through it.
+  private static let mostSplitFiles = 16
 
   /// `awaitsMissing` accepts a file that does not exist yet.
   init(_ path: String, awaitsMissing: Bool) {
+    joinsParts = !awaitsMissing
     do throws(FileError) {
       let status = path == "-" ? nil : try FileStatus(path)
       var file = PlannedFile(path: path, status: status)
@@ -77,8 +82,10 @@ struct FileSearch {
     }
     do throws(FileError) {
       folders.append(try FileStatus(folder).identity)
-      for name in try FileContents.names(inFolder: folder) where files.count <= Self.mostFiles {
-        let path = folder == "/" ? "/\(name)" : "\(folder)/\(name)"
+      let paths = try FileContents.names(inFolder: folder).map { folder == "/" ? "/\($0)" : "\(folder)/\($0)" }
+      let split = SplitSearch(among: joinsParts ? paths : [])
+      diagnostics += split.diagnostics
+      for path in split.joining(paths) where files.count <= Self.mostFiles {
         guard let status = try? FileStatus(path) else {
           let isLink = FileStatus.isLink(path)
           let (reason, help) = isLink ? ("the link is broken", "") : ("it cannot be opened by this name", "rename it")
@@ -106,6 +113,7 @@ struct FileSearch {
       return complain(archive, "too many archives in archives", help: "unpack it if there are logs in it")
     }
     var (inner, logs): ([String], [String: (size: Int64, head: [UInt8])]) = ([], [:])
+    let (knownFiles, knownOthers) = (files.count, others.count)
     do throws(FileError) {
       let reader = try ArchiveReader(try FileOpener().open(archive))
       while files.count <= Self.mostFiles, try reader.next() {
@@ -125,14 +133,30 @@ struct FileSearch {
     } catch {
       complain(archive, error.reason, help: error.help)
     }
+    if joinsParts { joinParts(among: files[knownFiles...].map(\.path) + others[knownOthers...]) }
     for path in inner { list(path, depth: depth + 1) }
+  }
+
+  /// Replaces the parts in an archive, whose names are known only after each has been looked at.
+  private mutating func joinParts(among paths: [String]) {
+    let split = SplitSearch(among: paths)
+    diagnostics += split.diagnostics
+    for file in split.files.prefix(Self.mostSplitFiles) {
+      let parts = Set(file.parts)
+      files.removeAll { parts.contains($0.path) }
+      others.removeAll(where: parts.contains)
+      diagnostics.removeAll { parts.contains($0.path) }
+      if look(PlannedFile(path: file.path)) == .archive {
+        complain(file.path, "a split archive is not read in an archive", help: "unpack that archive")
+      }
+    }
   }
 
   /// Adds a file to the logs, the complaints or the others; returns `.archive` for an archive instead.
   private mutating func look(_ found: PlannedFile, in reader: ArchiveReader? = nil) -> FileError? {
     var file = found
     do throws(FileError) {
-      let source: any ByteSource = if let reader { reader } else { try OpenFile(file.path) }
+      let source: any ByteSource = if let reader { reader } else { try FileOpener().open(file.path) }
       let kept = reader != nil && room > 0 ? PlannedFile.headSize : PlannedFile.leastSize
       let obstacle = file.readHead(from: source, kept: kept)
       note(file)

@@ -8,6 +8,12 @@ public struct InputPlan: Sendable {
     public var files: [String]
     /// In bytes, as they are stored.
     public var size = 0
+
+    /// The files as if all lay in the log's folder, for copies that do not keep the folders.
+    package var filesInOneFolder: [String] {
+      let folder = identity.path.dropLast(identity.path.reversed().prefix { $0 != "/" }.count)
+      return files.map { String(folder) + String($0.split(separator: "/").last ?? "") }
+    }
   }
 
   /// In reading order.
@@ -60,8 +66,10 @@ public struct InputPlan: Sendable {
     var files: [PlannedFile] = []
     var found: Set<[UInt64]> = []
     let named = Set(paths)
+    let split = SplitSearch(among: awaitsMissing ? [] : paths)
+    diagnostics = split.diagnostics
     // The order in which they were given must change nothing.
-    let distinct = (isSorted ? paths : named.sorted()).filter {
+    let distinct = split.joining(isSorted ? paths : named.sorted()).filter {
       named.count == 1 || !PlannedFile(path: $0).isOfOtherKind || !takes($0)
     }
     let searches = distinct.map { survey.searches[$0] ?? FileSearch($0, awaitsMissing: awaitsMissing) }

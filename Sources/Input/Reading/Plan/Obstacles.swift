@@ -6,6 +6,14 @@ extension FileError {
   )
   static let binary = FileError(reason: "this is no text", help: "give text logs, or .gz or .zst of them")
   static let mixedForms = FileError(reason: "a part in another form is not read", help: "give joined files one by one")
+  static let lostSeconds = FileError(
+    reason: "it was saved by a spreadsheet, which has removed the seconds from its times",
+    help: "give the log as it was written"
+  )
+  static let slackSnippet = FileError(
+    reason: "a file that was attached in Slack is not in the export",
+    help: "download it, and give that"
+  )
   static let large7z = FileError(reason: "a 7z of over 64 MB is not read in an archive", help: "unpack that archive")
 
   private static let unreadable = [

@@ -3,7 +3,8 @@ import Model
 /// A file, and what its first block shows.
 struct PlannedFile {
   let path: String
-  let name: LogFileName
+  /// With the folder of its log, if it was rotated into another one.
+  var name: LogFileName
   /// Nil for a file in an archive, and for one that does not exist yet.
   let status: FileStatus?
   /// False for a stream, which can be read only once.
@@ -65,6 +66,8 @@ struct PlannedFile {
     case "" where isOfOtherKind: break
     // Without a log's extension, only times distinguish a log from settings, keys and licences.
     case "": isLog = firstStamp != nil || LineShape.record(in: bytes.span, bytes.indices, upTo: 400) != nil
+    // Most days of a channel are only talk.
+    case "json" where TransferFormat(bytes[...]) == .slack: isLog = showsTime || bytes.count == Self.headSize
     // A single object without a time is a file of settings.
     case "json":
       isLog = Self.holdsJSONLines(bytes) && (showsTime || bytes.lines.count > 1 || bytes.contains(#""MESSAGE""#.utf8))

@@ -11,6 +11,9 @@ enum TransferFormat: Hashable, Sendable {
   case page
   /// RFC 2045, with attachments.
   case mail
+  case slack
+  /// Detected by `Wrapping`, since other tables are exports with a line in each row.
+  case tickets(TicketTable)
 
   /// Nil for plain text.
   init?(_ head: ArraySlice<UInt8>) {
@@ -28,6 +31,8 @@ enum TransferFormat: Hashable, Sendable {
       text(4096).split(whereSeparator: \.isNewline).contains(where: { $0.hasPrefix("mime-version: ") })
     {
       self = .mail
+    } else if head.first?.isOne(of: "[{") == true, SlackMessages(Array(head.prefix(PlannedFile.headSize))) != nil {
+      self = .slack
     } else {
       return nil
     }
@@ -39,6 +44,8 @@ enum TransferFormat: Hashable, Sendable {
     case .carriageReturns: text.map { $0 == 0x0D ? 0x0A : $0 }
     case .page: Self.shown(text)
     case .mail: Self.parts(text)
+    case .slack: SlackMessages(text)?.plain ?? text
+    case .tickets(let table): table.plain(text)
     }
   }
 

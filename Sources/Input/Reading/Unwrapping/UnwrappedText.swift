@@ -33,6 +33,7 @@ struct UnwrappedText: Sendable {
     }
     text = Wrapping.repaired(text)
     guard let wrapping else {
+      if let rows = Wrapping.sheetRows(in: Array(text.prefix(LineBuffer.sampleBytes))) { text = rows.joined(text) }
       bytes = text
       lines = text.lines.enumerated().map { Line(text: $1, name: -1, time: nil, number: $0 + 1) }
       return

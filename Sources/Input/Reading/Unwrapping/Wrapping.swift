@@ -44,7 +44,14 @@ struct Wrapping: Sendable {
       return
     }
     let text = Self.repaired(Array(head.starts(with: [0xEF, 0xBB, 0xBF]) ? head.dropFirst(3) : head))
-    guard !Self.isLog(text) || Self.isFirstColumn(Array(text.prefix(4096))) else { return nil }
+    if Self.isLog(text), !Self.isFirstColumn(Array(text.prefix(4096))) {
+      // The lines of a log in one cell look like a log, too.
+      guard let tickets = TicketTable(text) else { return nil }
+      form = .encoded(.tickets(tickets))
+      return
+    }
+    // Its rows are restored line by line.
+    if Self.sheetRows(in: text)?.isPadded == true { return nil }
     // The sample may end inside a string that holds a whole log.
     let closed = text + [.blank, .quote]
     func nested(_ form: Form?) -> Wrapping? { form.flatMap { Wrapping($0, in: closed, isNested: true) } }
@@ -97,6 +104,12 @@ struct Wrapping: Sendable {
       plain.append(0x0A)
     }
     return plain
+  }
+
+  /// Nil unless the text is a log that a spreadsheet has saved; an export may have empty columns, too.
+  static func sheetRows(in text: [UInt8]) -> SheetRows? {
+    guard let rows = SheetRows(lookingAt: text), !isFirstColumn(Array(text.prefix(4096))) else { return nil }
+    return isLog(rows.joined(Array(text.prefix(LineBuffer.sampleBytes)))) ? rows : nil
   }
 
   /// Whether most records begin their line, or follow a known framing.
