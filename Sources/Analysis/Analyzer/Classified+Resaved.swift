@@ -2,7 +2,7 @@ import Algorithms
 import Model
 import Reading
 
-/// Logs that were saved more than once, or sorted by their text.
+/// Logs that were saved more than once.
 extension Classified {
   private struct Line: Hashable {
     var writer: String
@@ -78,36 +78,7 @@ extension Classified {
     return starts
   }
 
-  /// Without the lines that `sort` has moved away from the times beside them; nil if it has moved none.
-  func withoutSortedAway() -> Classified? {
-    let orders: [(String) -> [UInt8]] = [
-      { Array($0.utf8) },
-      // Other locales than C ignore case and punctuation.
-      { Array($0.lowercased().filter { $0.isLetter || $0.isNumber }.utf8) },
-    ]
-    let untimed = Set(events.indices.filter { events[$0].stamp ?? events[$0].outer == nil })
-    guard !untimed.isEmpty, untimed.count < events.count else { return nil }
-    // Routine lines may have been held back, and a remark may quote only a part of its line.
-    let lines = events.lazy.filter { $0.kind != .remark }
-    let pairs = lines.adjacentPairs().lazy.filter { $0.0.source == $0.1.source && $0.0.arrival < $0.1.arrival }
-    guard orders.contains(where: { key in pairs.allSatisfy { !key($1.text).lexicographicallyPrecedes(key($0.text)) } }),
-      case let blocks = lines.sorted(by: { $0.arrival < $1.arrival }).chunked(on: \.source).map(\.0),
-      Set(blocks).count == blocks.count
-    else { return nil }
-    // Times sort a log by themselves, and a few other lines may be in order by chance.
-    let ties = pairs.filter {
-      $0.0.stamp?.milliseconds ?? 0 >= $0.1.stamp?.milliseconds ?? 0 && $0.0.message != $0.1.message
-    }
-    guard Set(ties.map { [$0.0.message, $0.1.message] }).count >= 8 else { return nil }
-    var rest = removing(untimed)
-    // The further lines of a record, which count as recognised below it, have been moved away, too.
-    for (index, tally) in tallies.enumerated() where tally.events > 0 {
-      rest.tallies[index].recognizedLines = tally.lines - tally.unrecognizedErrors
-    }
-    return rest
-  }
-
-  private func removing(_ positions: Set<Int>) -> Classified {
+  func removing(_ positions: Set<Int>) -> Classified {
     var rest = self
     rest.events = events.indices.filter { !positions.contains($0) }.map { events[$0] }
     for source in positions.map({ events[$0].source.index }) where tallies.indices.contains(source) {

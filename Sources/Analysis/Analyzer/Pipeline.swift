@@ -71,6 +71,7 @@ struct Pipeline {
       isLast: isLast,
       since: options.cutsSpans ? nil : options.since,
       whyIncomplete: unasked.map { $0.unasked.first ?? "no Patroni was found to ask" } ?? options.whyIncomplete()
+        ?? material.whyIncomplete
     )
     if isLast, !options.correlation.goesOn, let faults = options.configuration?.faults, !faults.isEmpty {
       draft.settings = SettingAnswers(faults, behind: draft.report, isAtWork: log.grounds.end?.isAtWork == true)

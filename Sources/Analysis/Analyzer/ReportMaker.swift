@@ -186,8 +186,9 @@ public struct ReportMaker: Sendable {
     guard !material.areSourcesJudged else { return material }
     var judged = material
     judged.classified = material.classified.withoutRepeatedSaves(in: material.sources)
-    if let dated = judged.classified.withoutSortedAway() {
-      judged.classified = dated
+    if let sorted = SortedLines(in: judged.classified) {
+      judged.classified = sorted.dated
+      if sorted.mayHideFault { judged.whyIncomplete = "sorting has displaced those without a time" }
       judged.complaints.append(
         "The lines were sorted by their text, so those without a time are left out; give the log as it was written."
       )

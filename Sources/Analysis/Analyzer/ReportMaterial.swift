@@ -10,6 +10,8 @@ public struct ReportMaterial: Sendable {
   /// Errors in the input, one line each.
   public var complaints: [String]
   public var unread = 0
+  /// Why lines that were read are left out, as a clause; it forbids an all-clear.
+  var whyIncomplete: String?
   /// Whether that is known from more lines than these.
   var isOneCluster = false
   var areSourcesJudged = false
