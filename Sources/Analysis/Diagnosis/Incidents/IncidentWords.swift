@@ -313,6 +313,7 @@ struct IncidentWords {
         : "Service and redundancy were restored at \(end.dateAndTime)."
     }
     return switch facts.status {
+    case .resolved where facts.isOnProbation: "The trouble had paused \(atTheEnd), and may return."
     case .resolved where facts.draft.endsAsStandby: "A standby cluster accepts no writes."
     case .resolved where facts.isRestoredWithoutTime: "Service and redundancy were restored; no line says when."
     case .resolved: "Service and redundancy were restored at \((facts.end ?? facts.start).timeOfDay)."
