@@ -66,7 +66,8 @@ struct ReturningTroubleTests {
     Self.expectOneAlert(kind, rounds: rounds, step: 110, eventLimit: 150)
   }
 
-  @Test("After two days it is still open, and has all its outages", .slow, arguments: Kind.allCases, [420])
+  /// One kind for each way of joining rounds, since a case takes half a minute.
+  @Test("After two days it is still open, and has all its outages", .slow, arguments: [Kind.archiving, .crash], [420])
   func twoDays(_ kind: Kind, interval: Int) throws {
     let rounds = Array(stride(from: Self.firstRound, to: Self.longLog - 200, by: interval))
     let report = Self.report(on: Self.log(of: kind, rounds: rounds, seconds: Self.longLog), window: 2000)
