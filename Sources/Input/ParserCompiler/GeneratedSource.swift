@@ -26,8 +26,7 @@ func generatedSource(
 
       /// The compact form that `ParserCatalogue(definitions:tables:functions:)` reads.
       public static let definitions = \(definitions.debugDescription)
-      /// `PackedLiteral` reads these.
-      public static let tables = \(packed(tables.withUnsafeBytes(Array.init)).debugDescription)
+      public static let tables: [UInt64] = \(tables)
 
       /// What the kinds of events mean, and which fields they have.
       public static let events = \(events.debugDescription)
@@ -45,12 +44,9 @@ func generatedSource(
     """
 }
 
+/// The files' names and texts, compressed and in hexadecimal digits.
 private func packed(_ files: [ParserFile]) -> String {
-  packed(Array(files.map { "parsers/\($0.name.split(separator: "/").last ?? "")\0\($0.text)\0" }.joined().utf8))
-}
-
-/// Compressed and in hexadecimal digits, because an array literal of this size takes over a minute to compile.
-private func packed(_ text: [UInt8]) -> String {
+  let text = Array(files.map { "parsers/\($0.name.split(separator: "/").last ?? "")\0\($0.text)\0" }.joined().utf8)
   var bytes = [UInt8](repeating: 0, count: ZSTD_compressBound(text.count))
   let count = ZSTD_compress(&bytes, bytes.count, text, text.count, 19)
   guard ZSTD_isError(count) == 0 else { exit(saying: ["error: the parser files cannot be compressed"]) }

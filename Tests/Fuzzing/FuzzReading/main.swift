@@ -10,7 +10,7 @@ import SystemPackage
 enum Fuzzer {
   static let catalogue = ParserCatalogue(
     definitions: BundledParsers.definitions,
-    tables: PackedLiteral(BundledParsers.tables).words,
+    tables: BundledParsers.tables,
     functions: BundledParsers.heads
   )
   static let path = "\(System.temporaryFolder)/input-\(UInt64.random(in: 0 ... .max)).log"

@@ -20,7 +20,8 @@ extension ParserFile {
   }
 
   public static func unpacked(_ text: String) -> [ParserFile] {
-    let bytes = PackedLiteral(text).bytes
+    let digits = text.utf8.map { $0.isDigit ? $0 - UInt8(ascii: "0") : $0 - UInt8(ascii: "a") + 10 }
+    let bytes = FileContents.decompressed((0..<digits.count / 2).map { digits[2 * $0] * 16 + digits[2 * $0 + 1] })
     let parts = bytes.split(separator: 0, omittingEmptySubsequences: false).map { String(decoding: $0, as: UTF8.self) }
     return stride(from: 0, to: parts.count - 1, by: 2).map { ParserFile(name: parts[$0], text: parts[$0 + 1]) }
   }
