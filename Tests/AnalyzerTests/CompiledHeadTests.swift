@@ -55,6 +55,11 @@ final class CompiledHeadTests {
     #expect(both.components.map(\.heads.count) == Self.catalogue.components.map(\.heads.count))
   }
 
+  @Test func theEmbeddedTablesAreThoseOfTheDefinitions() {
+    let isSame = BundledParsers.tables == Self.catalogue.compactForm.tables
+    #expect(isSame)
+  }
+
   @Test func agreeWithTheirStepsOnExamplesAndDamagedOnes() {
     var state: UInt64 = 0x4EAD
     func random(below limit: Int) -> Int {

@@ -26,7 +26,7 @@ func generatedSource(
 
       /// The compact form that `ParserCatalogue(definitions:tables:functions:)` reads.
       public static let definitions = \(definitions.debugDescription)
-      public static let tables: [UInt64] = \(tables)
+      public static let tables: [UInt64] = words(\(tables.count), in: \(literal(of: tables).debugDescription))
 
       /// What the kinds of events mean, and which fields they have.
       public static let events = \(events.debugDescription)
@@ -42,6 +42,17 @@ func generatedSource(
     }
 
     """
+}
+
+/// The text that `BundledParsers.words` reads, because an array literal of this size takes over a minute to compile.
+private func literal(of words: [UInt64]) -> String {
+  let highBits: UInt64 = 0x8080_8080_8080_8080
+  let groups = stride(from: 0, to: words.count, by: 7).flatMap { first -> [UInt64] in
+    let group = (first..<first + 7).map { $0 < words.count ? words[$0] : 0 }
+    let carried = group.enumerated().reduce(0) { $0 | ($1.element & highBits) >> UInt64(7 - $1.offset) }
+    return [carried] + group.map { $0 & ~highBits }
+  }
+  return groups.withUnsafeBytes { String(decoding: $0, as: UTF8.self) }
 }
 
 /// The files' names and texts, compressed and in hexadecimal digits.
