@@ -9,6 +9,7 @@ struct CriticalPathTests {
   static let stories: [(String, String)] = [
     ("killed leader", Stories.killedLeader), ("switchover", Stories.switchover), ("store lost", Stories.storeLost),
     ("restart in place", Stories.restartInPlace), ("frozen agent", Stories.frozenAgent()),
+    ("killed successor", Stories.killedSuccessor),
   ]
 
   @Test("partitions every outage to the millisecond", arguments: stories)
@@ -40,6 +41,22 @@ struct CriticalPathTests {
     #expect(slack(.routingSwitch, incident) == 0)
     #expect(slack(.detection, incident) == 0)
     #expect(slack(.poolReconnect, incident) == 0)
+  }
+
+  @Test("blames neither proxy nor pooler for the time in which the new primary was lost in turn")
+  func secondFault() throws {
+    let incident = try #require(Transcript(Stories.killedSuccessor).log.incidents.first)
+    let waits = incident.downtime.suffix(4)
+    #expect(
+      waits.map(\.waitingFor) == [
+        "pg2 to return after a second fault", "the proxy's health checks", "the pooler to connect to the primary",
+        "the clients' next attempt",
+      ]
+    )
+    #expect(waits.map(\.duration) == [46, 2.5, 1, 0.5])
+    #expect(incident.phases.first { $0.name == .poolReconnect }?.duration == 1)
+    #expect(incident.phases.first { $0.name == .clientRecovery }?.duration == 1.5)
+    #expect(!incident.findings.contains { $0.code == .poolerStuck })
   }
 
   @Test("names the setting of each wait with what the log shows of it")

@@ -27,6 +27,20 @@ enum Stories {
 
       """ + Transcript.healthy("10:00", from: 52, to: 59, leader: "pg2", replicas: [])
 
+  /// The same, but the new primary is killed before the pooler has reached it, and comes back as the leader.
+  static let killedSuccessor =
+    killedLeader.split(separator: "10:00:51.020")[0] + """
+      10:00:44.000 docker runtime.exited name=pg2 code=137
+      10:00:50.000 haproxy proxy.server_down backend=primary server=pg2 status=Layer4_timeout duration_ms=3003 active=0 reason=check
+      10:01:29.000 pg2 server.starting
+      10:01:29.500 pg2 leader.acquired role=leader reason=lock
+      10:01:30.000 pg2 server.ready
+      10:01:32.500 haproxy proxy.server_up backend=primary server=pg2 reason=check
+      10:01:33.500 pgbouncer pooler.server_connected pointer=d database=app user=app
+      10:01:34.000 monitor client.write_succeeded row_id=60
+
+      """ + Transcript.healthy("10:01", from: 35, to: 59, leader: "pg2", replicas: [])
+
   /// The leader stops in order at a request.
   static let switchover =
     before + """

@@ -156,7 +156,7 @@ extension FindingDetectors {
   }
 
   var poolerStuck: Finding? {
-    guard let routed = facts.milestones.routedAt, let connection = facts.poolReconnection,
+    guard let routed = facts.lastRoutedAt, let connection = facts.poolReconnection,
       connection.at.seconds(since: routed) > Slack.client, facts.kind != .replicaOutage
     else { return nil }
     let before = Window(from: routed - ProxyTime.poolerAttempt, to: connection.at + Slack.burst)

@@ -59,7 +59,8 @@ extension PhaseReader {
   }
 
   var poolReconnect: Phase? {
-    guard let routed, let connection = facts.poolReconnection, facts.change != nil || facts.draft.has(.routing)
+    guard let routed = edge(at: facts.lastRoutedAt, .routed), let connection = facts.poolReconnection,
+      facts.change != nil || facts.draft.has(.routing)
     else { return nil }
     return phase(.poolReconnect, member: facts.newPrimary, from: routed, to: Edge(connection), wait: .pooling) {
       "The proxy had marked the new primary UP, but the pooler had not connected to it yet."
@@ -67,7 +68,7 @@ extension PhaseReader {
   }
 
   var clientRecovery: Phase? {
-    let ready = [milestones.writableAt, milestones.routedAt].compactMap { $0 }.max()
+    let ready = [facts.secondFault?.writableAt ?? milestones.writableAt, facts.lastRoutedAt].compactMap { $0 }.max()
     guard let from = edge(at: ready, .writable, .routed), facts.kind != .replicaOutage,
       let to = edge(at: milestones.clientRecoveredAt, .writable)
     else { return nil }
@@ -139,7 +140,7 @@ extension IncidentFacts {
   /// The first connection of the pooler that reaches the new primary.
   var poolReconnection: Occurrence? {
     let isStopped = draft.disturbances.contains(where: \.stopsWrites)
-    let ready = milestones.routedAt ?? milestones.writableAt
+    let ready = lastRoutedAt ?? milestones.writableAt
     guard let start = ready ?? (isStopped ? nil : milestones.faultAt ?? start) else { return nil }
     let limit = milestones.clientRecoveredAt ?? draft.serviceEnd ?? observations.lastAt
     let window = Window(from: start, to: limit).widened(bySeconds: Slack.stamp)

@@ -3,7 +3,20 @@ import Model
 // The waits of a failover: lock, election, promotion.
 
 extension WaitList {
-  var failover: [Wait?] { [lockFree, election, promotion] }
+  var failover: [Wait?] { [lockFree, election, promotion] + afterSecondFault }
+
+  private var afterSecondFault: [Wait] {
+    guard let fault = facts.secondFault else { return [] }
+    let member = fault.member
+    return [
+      Wait(.secondFault, after: [.promotion], until: fault.lostAt, "clients' writes to reach \(member)") {
+        "\(member) accepted writes, but was lost before one had reached it."
+      },
+      Wait(.recovery, after: [.secondFault], until: fault.writableAt, "\(member) to return after a second fault") {
+        "\(member) had been promoted, but stopped accepting writes. No other member took over."
+      },
+    ]
+  }
 
   private var lockFree: Wait {
     let manager = facts.manager

@@ -8,6 +8,8 @@ struct Wait: Sendable {
     case lockFree
     case election
     case promotion
+    /// The new primary is lost before clients have reached it.
+    case secondFault
     /// The DCS answers again.
     case store
     /// The agent notices that its server is down.

@@ -15,7 +15,8 @@ struct WaitList {
     }
     let specific: [Wait?] =
       switch facts.kind {
-      case .failover, .switchover, .splitBrain: failover + traffic(after: .election)
+      case .failover, .switchover, .splitBrain:
+        failover + traffic(after: facts.secondFault == nil ? .election : .recovery)
       case .dcsOutage: storeOutage + traffic(after: .election)
       case .primaryOutage, .saturation: restart + traffic(after: .recovery)
       case .routingOutage: [proxyStart, proxyWithoutServer, pooling]
@@ -33,7 +34,7 @@ struct WaitList {
 extension WaitList {
   /// The waits for proxy and pooler; HAProxy asks Patroni, which answers well as soon as it holds the leader lock.
   private func traffic(after: Wait.Name) -> [Wait?] {
-    let routing = Wait(.routing, after: [after], until: milestones.routedAt, "the proxy's health checks") {
+    let routing = Wait(.routing, after: [after], until: facts.lastRoutedAt, "the proxy's health checks") {
       "The proxy marks a server UP after `rise` successful checks, one every `inter`."
     }
     return [routing.bounded(.checksUp, by: [advice.inter, advice(.rise)]), pooling]
