@@ -67,6 +67,21 @@ import Testing
     #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
   }
 
+  /// The pooler fails only while the stack starts, and is stopped before the one restart of the server.
+  @Test(arguments: [90_000, 150_000, 400_000] as [Int64])
+  func containersAreNotMovedApartByOutagesOfEqualNumber(restart: Int64) {
+    var log = LogWriter()
+    let primary = log.source("pg1")
+    let pooler = log.source("pgbouncer")
+    log.ticks(primary, every: 10_000, to: restart - 10_000, event: .agentHeartbeat)
+    log.line(primary, restart - 1000, event: .serverBackendCrashed, role: .server)
+    log.line(primary, restart, event: .serverReady, role: .server)
+    log.line(pooler, 2000, event: .poolerLoginFailed, role: .pooler)
+    log.line(pooler, 15_000, event: .poolerServerConnected, role: .pooler)
+    log.line(pooler, 50_000, event: .poolerStopping, role: .pooler)
+    #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })
+  }
+
   @Test func logsOfDifferentDaysAreNotPaired() {
     var log = crash(skew: 3 * 86_400_000, of: "pg1")
     #expect(log.chronology().clocks.allSatisfy { $0.offset ?? 0 == 0 })

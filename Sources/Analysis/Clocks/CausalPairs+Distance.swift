@@ -32,13 +32,14 @@ extension CausalPairs {
     return pairs.filter { pair in
       let (first, second) = (table.marks[pair.earlier], table.marks[pair.later])
       guard let one = first.ownTime, let other = second.ownTime else { return true }
-      guard first.input != second.input else {
-        // Containers that end together by their own clocks are no farther apart than that.
-        let round = Int64(PatroniDefaults.lateRound * 1000)
-        return areSeenByAll || table.sources[first.source].framing != .compose || abs(other - one) <= round
-          || abs(span(of: first.source).upper - span(of: second.source).upper) > round
-      }
       let distance = abs(other - one)
+      let isOfZones = (distance + Self.leeway) % 1_800_000 < 2 * Self.leeway
+      guard first.input != second.input else {
+        // Containers have the clock of their host, so only a time zone can set them far apart.
+        let isNear = distance <= Int64(PatroniDefaults.lateRound * 1000)
+        return areSeenByAll || table.sources[first.source].framing != .compose || isNear
+          || isOfZones && distance > Self.usualError
+      }
       if distance < Self.usualError { return true }
       let (own, others) = (span(of: first.source), span(of: second.source))
       let covers = [shows(first.source, other), shows(second.source, one)]
@@ -46,7 +47,6 @@ extension CausalPairs {
       if areSeenByAll, covers.contains(true) { return true }
       // A date that was only chosen may be wrong by days.
       if distance > Self.largestError { return first.own?.missing == .date || second.own?.missing == .date }
-      let isOfZones = (distance + Self.leeway) % 1_800_000 < 2 * Self.leeway
       func overlap(shift: Int64) -> Int64 {
         min(own.upper + shift, others.upper) - max(own.lower + shift, others.lower)
       }
