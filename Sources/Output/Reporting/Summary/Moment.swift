@@ -354,6 +354,6 @@ extension DowntimeSegment {
   /// An outage is counted from the last write, a moment before the phase in which it waits.
   func isSameTime(as phase: Phase) -> Bool {
     guard let to, let end = phase.to, phase.duration != nil else { return false }
-    return abs(phase.from.seconds(since: from)) < 1 && abs(end.seconds(since: to)) < 1
+    return (-1..<2).contains(phase.from.seconds(since: from)) && abs(end.seconds(since: to)) < 1
   }
 }
