@@ -78,7 +78,11 @@ struct Summary {
     let rows = main == nil && report.verdict.asked == nil ? report.timelineOutsideIncidents ?? [] : []
     // A line that lasts is quoted with its meaning instead.
     let quoted = Set(remarks.filter { !$0.isPast }.compactMap(\.line))
-    lastRows = rows.filter { $0.tellsOfChange && !quoted.contains($0.evidence) }.suffix(Self.mostLastRows)
+    // A proxy routes by marking each standby DOWN for writes, which reads as a fault below HEALTHY.
+    let routine: [EventKind] = report.verdict.status == .healthy ? [.proxyServerDown, .proxyServerUp] : []
+    lastRows = rows.filter { row in
+      row.tellsOfChange && !quoted.contains(row.evidence) && !routine.contains { $0.rawValue == row.kind }
+    }.suffix(Self.mostLastRows)
     // A title that gives the state already names the doubts about it.
     missing = Missing(in: report, beside: main, doubts: opensWithState && state.explained ? [] : state.doubts)
     let warnings = report.input.warnings.filter { !$0.hasPrefix(Input.assumedZone) }
