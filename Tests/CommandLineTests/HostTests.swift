@@ -171,7 +171,7 @@ struct HostTests {
     #expect(output.contains("password: hidden") && !output.contains("hunter2"))
     let (saved, bundle) = (try hosts.scratch.write(output, to: "pg2.txt"), hosts.scratch.path("case.tar.zst"))
     #expect(try hosts.run("bundle ssh://pg1 \(saved) -o \(bundle)").status == 0)
-    #expect(try failscope(bundle).output.hasPrefix("Failover pg1 → pg2"))
+    #expect(try failscope(bundle).output.hasPrefix("DEGRADED  Failover pg1 → pg2"))
   }
 
   @Test func followedLinesComeOnceThroughRotationAndReconnection() throws {

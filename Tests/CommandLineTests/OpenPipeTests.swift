@@ -43,7 +43,7 @@ struct OpenPipeTests {
   @Test("the past that Compose prints first shows no wrong clocks", arguments: ["before", "during", "last-30"])
   func backlog(name: String) throws {
     let report = try failscope("Tests/CommandLineTests/Followed/\(name).log.gz").output
-    #expect(report.hasPrefix("Failover pg2 → pg1, 31 s without writes") && !report.contains("clock"))
+    #expect(report.hasPrefix("RECOVERED  Failover pg2 → pg1, 31 s without writes") && !report.contains("clock"))
   }
 
   @Test func followWithoutATerminalIsTail() throws {

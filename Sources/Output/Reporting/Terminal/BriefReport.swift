@@ -51,10 +51,7 @@ struct BriefReport {
 
   var page: TerminalPage {
     var page = TerminalPage(options: options)
-    if summary.opensWithState {
-      let word = summary.word ?? report.verdict.status.rawValue.uppercased()
-      page.title(Run(word + "  ", report.verdict.status.style), Run(summary.title), note: when)
-    }
+    if summary.opensWithState { page.title(state, Run(summary.title), note: when) }
     if let now = summary.now {
       page.blank()
       page.labelled(now.label, now.text, style: now.style, most: 12)
@@ -77,6 +74,10 @@ struct BriefReport {
     page.paragraph("More: \(more).", style: .faint)
     if let command = options.restCommand { page.command(command, indent: 2) }
     return page
+  }
+
+  private var state: Run {
+    Run((summary.word ?? report.verdict.status.rawValue.uppercased()) + "  ", report.verdict.status.style)
   }
 
   /// What stands between the state and the last line.
@@ -186,7 +187,7 @@ struct BriefReport {
   private func moments(on page: inout TerminalPage) {
     if let main = summary.main {
       if !summary.opensWithState {
-        page.title(Run(""), Run(main.title, main.style), note: main.when)
+        page.title(state, Run(main.title, main.style), note: main.when)
       } else if report.incidents.count == 1 || report.chosenIncident != nil {
         page.paragraph(title(of: main), style: main.style)
       }
