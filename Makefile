@@ -23,7 +23,7 @@ help:
 ## Start here
 
 demo:            ## build failscope and analyze a recorded failover
-	@echo "Building failscope without optimisation: 3 to 9 minutes on two cores the first time, seconds after that."
+	@echo "Building failscope without optimisation: about 10 CPU minutes the first time, seconds after that."
 	@scripts/setup build
 	@swift build --product failscope $(DEBUG_OPTIONS)
 	@$(LINK_DEBUG_FOLDER)
@@ -45,7 +45,7 @@ test-slow: setup-test build-tests ## run the other tests: on real servers, which
 	$(if $(ONLY),,/usr/bin/python3 -B -m unittest discover --start-directory Tests/WAL)
 
 build-tests:
-	@echo "Building the tests: 2 to 6 minutes on two cores the first time, and 3 to 9 more before a first 'make demo'."
+	@echo "Building the tests: about 9 CPU minutes the first time, and 10 more before a first 'make demo'."
 	@scripts/setup build
 	@swift build --build-tests $(DEBUG_OPTIONS)
 	@$(LINK_DEBUG_FOLDER)
@@ -91,7 +91,7 @@ clean:           ## remove what was built
 ## Release it
 
 build: setup     ## build the optimised program, which can be copied to a server
-	@echo "Building failscope with optimisation: 10 to 30 minutes on two cores the first time."
+	@echo "Building failscope with optimisation: about 30 CPU minutes the first time."
 	@scripts/build-release
 
 dist: build build-tests ## write a tarball, a .deb and an .rpm into dist/, and test them (DOWNLOADS=URL, MAINTAINER='NAME <ADDRESS>')
