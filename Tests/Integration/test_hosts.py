@@ -72,7 +72,8 @@ class ThreeMembers(Hosts):
         self.shell("ssh db2 'sudo kill -STOP $(pgrep -f \"^postgres: .*startup\")'")
         self.shell("ssh db1 'sudo -u postgres psql -c \"CREATE TABLE unreplayed ()\"'")
         self.assertEqual(check("--sudo"), 2)
-        self.shell("ssh db3 'sudo kill -KILL $(pgrep -x haproxy)'")
+        # The worker can end with its master before the signal reaches it, which is an error for kill.
+        self.shell("ssh db3 'sudo pkill -KILL -x haproxy'")
         self.assertEqual(check("--sudo"), 3)
         self.kill(2)
         began = time.monotonic()
