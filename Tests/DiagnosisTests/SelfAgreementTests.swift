@@ -160,6 +160,10 @@ extension Report {
     // A screen lists the other incidents in a table.
     let subject = letters(title.replacing(#/\(\d+ (more )?incidents?[^()]*\)$/#, with: ""))
     if !subject.isEmpty, !texts[0].letters.contains(subject) { found.append("the screen has another title") }
+    let state = tickets[0].firstMatch(of: /\n\*\*[A-Z]+\*\*: (.*)/)?.1.replacing(/&[a-z]+;/, with: "") ?? ""
+    let isRepeated = state.split(separator: ". ").first.map { subject.starts(with: letters(String($0))) } ?? false
+    // A title that is cut within its sentence needs the whole sentence below it.
+    if isRepeated, !title.contains("…") { found.append("a ticket repeats its title") }
     let wordings = named.shownSteps.map { [letters($0.summary), letters($0.brief?.text ?? $0.summary)] }
     guard let first = wordings.first else { return found }
     return found

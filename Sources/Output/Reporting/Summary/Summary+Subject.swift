@@ -16,8 +16,15 @@ extension Summary {
     return Self.first(of: titles.compactMap(\.self), fittingBefore: Self.note(on: others, "more incident"))
   }
 
-  /// The state of the cluster; nil if the subject is that, or tells it.
-  var stateBelowSubject: String? { opensWithState && title != subject ? title : nil }
+  /// The state of the cluster, without the sentences that the subject has; nil if the subject tells all of it.
+  var stateBelowSubject: String? {
+    guard opensWithState else { return nil }
+    let (title, subject) = (title, subject)
+    // Before its count of incidents, the subject has no full stop.
+    let told = title.leadingSentences.first { subject.hasPrefix($0.hasSuffix(".") ? $0.dropLast() : $0[...]) } ?? ""
+    let rest = title.dropFirst(told.count).drop(while: \.isWhitespace)
+    return rest.isEmpty ? nil : String(rest)
+  }
 
   private var isStateMoreUrgent: Bool {
     guard report.chosenIncident == nil else { return false }
