@@ -43,13 +43,20 @@ class SitesTest(unittest.TestCase):
             site.containers = {"pg1": Container("running", 1, address, (name,))}
             self.assertEqual(site.network_defects(), defects)
 
+    def test_a_cut_awaits_a_stopped_container_at_its_last_address(self) -> None:
+        site = ContainerSite(1, [], self.scratch)
+        site.cuts, site.cut_ports, site.last_addresses = {"pg1": ["haproxy"]}, {"pg1": None}, {"haproxy": "last"}
+        for address_of_pg2, rules in (("other", ["ip saddr last"]), ("last", [])):
+            site.containers = {"haproxy": Container("exited"), "pg2": Container("running", 1, address_of_pg2)}
+            self.assertEqual(site.dropped_at("pg1"), rules)
+
     def test_grouping_keeps_each_containers_order(self) -> None:
         self.assertIn(grouped(["a | 2", "b | 1", "a | 1"], 0), (["a | 2", "a | 1", "b | 1"], ["b | 1", "a | 2", "a | 1"]))
 
 
 class CutTest(unittest.TestCase):
     def test_a_cut_of_one_port_spares_all_else(self) -> None:
-        site = Mock(cuts={}, cut_ports={}, address=str.upper)
+        site = Mock(cuts={}, cut_ports={}, address_to_cut=str.upper)
         Site.cut(site, "b", ["a"], port=5432)
         self.assertEqual([Site.dropped_at(site, name) for name in "abc"], [["ip saddr B tcp dport 5432"], ["ip saddr A tcp sport 5432"], []])
         Site.cut(site, "b", ["a"])

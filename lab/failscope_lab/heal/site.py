@@ -53,6 +53,7 @@ class Site(ABC):
         # For a cut that spares all but one port of the others.
         self.cut_ports: dict[str, int | None] = {}
         self.containers = dict.fromkeys(layout.options.services, Container())
+        self.last_addresses: dict[str, str] = {}
         self.volumes: dict[str, Path] = {}
         self.proxy_processes: list[int] = []
         self.proxy_addresses: set[str | None] = set()
@@ -153,6 +154,7 @@ class Site(ABC):
                         self.volumes[service] = Path(mount["Source"])
         has_changed = containers != self.containers
         self.containers, self.refreshed = containers, time.monotonic()
+        self.last_addresses |= {service: container.address for service, container in containers.items() if container.address}
         # A container that starts gets a new network namespace, and perhaps another address.
         if has_changed and self.cuts:
             self.apply_cuts()
@@ -272,12 +274,20 @@ class Site(ABC):
         self.filler(member).unlink(missing_ok=True)
         return was_full
 
+    def address_to_cut(self, service: str) -> str | None:
+        """A stopped container usually gets its address back. Without a rule for it, packets would pass until the next refresh."""
+        if address := self.address(service):
+            return address
+        last = self.last_addresses.get(service)
+        is_taken = any(container.address == last for container in self.containers.values())
+        return None if is_taken else last
+
     def dropped_at(self, service: str) -> list[str]:
         """In the words of nftables."""
         senders = [(other, "sport", self.cut_ports[service]) for other in self.cuts.get(service, [])]
         senders += [(at, "dport", self.cut_ports[at]) for at, ends in self.cuts.items() if service in ends]
         return [f"ip saddr {address}" + (f" tcp {side} {port}" if port else "")
-                for sender, side, port in senders if (address := self.address(sender))]
+                for sender, side, port in senders if (address := self.address_to_cut(sender))]
 
     def apply_cuts(self) -> None:
         """Packets are dropped on arrival, so that the sender gets no error."""
