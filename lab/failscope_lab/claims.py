@@ -1,4 +1,7 @@
-"""Compares what failscope says about a recording of `lab/lab chaos` with what the observer saw."""
+"""Compares what failscope says about a recording of `lab/lab chaos` with what the observer saw.
+
+If the log has lost lines, retention.py adds `members_from`, `client_from` and `erased_outages` to the observations.
+"""
 from collections.abc import Iterator
 from datetime import datetime
 from itertools import groupby
@@ -58,7 +61,7 @@ def false_claims(report: dict, observed: dict) -> Iterator[Mistake]:
     if observed["lost_rows"] == [] and "confirmed" in losses:
         yield falsehood("a confirmed loss, but no row is missing")
     for incident in incidents:
-        yield from (falsehood(f"{incident['title']}: {claim}") for claim in false_impact(incident, observed))
+        yield from (falsehood(f"{incident['title']}: {claim}", epoch(incident["started_at"])) for claim in false_impact(incident, observed))
         for remedy in incident["remediation"]:
             is_harsh = remedy["code"] in ("fence_old_primary", "reinit_member", "rewind_member", "rebuild_data_directory")
             if is_harsh and primaries == [remedy["member"]] and recent[remedy["member"]] == {"primary"}:
@@ -120,13 +123,24 @@ def problems_of_start(report: dict, may_be_unknown: bool = False) -> Iterator[Mi
     yield from (falsehood(f"an urgent step: {remedy['summary']}") for remedy in report["remediation"] if remedy["urgency"] == "now")
 
 
-def leaders(observed: dict) -> list[str]:
-    """The primaries in the order of their promotions, which a frozen one that wakes does not change."""
+def terms(observed: dict) -> list[tuple[float, str]]:
+    """The primaries with the times of their promotions, which a frozen one that wakes does not change."""
     promotions = []
     for member, changes in observed["servers"].items():
         roles = [(at, state) for at, state in changes if state in ("primary", "standby")]
         promotions += [(at, member) for (_, before), (at, role) in zip([(0, ""), *roles], roles) if role == "primary" != before]
-    return [member for member, _ in groupby(member for _, member in sorted(promotions))]
+    return [next(same) for _, same in groupby(sorted(promotions), key=lambda promotion: promotion[1])]
+
+
+def leaders(observed: dict) -> list[str]:
+    return [member for _, member in terms(observed)]
+
+
+def first_logged_term(observed: dict) -> int:
+    """A change of primary is in the log if the new one's lines reach back to the term of the old one."""
+    held_from, real = observed.get("members_from", {}), terms(observed)
+    return max((number for number, ((_, old), (at, new)) in enumerate(zip(real, real[1:]), 1) if new in held_from
+                and (held_from[new] + GRACE > at or "primary" not in states(observed["servers"][old], held_from[new], at))), default=0)
 
 
 def had_other_primary(incident: dict, observed: dict) -> bool:
@@ -136,19 +150,24 @@ def had_other_primary(incident: dict, observed: dict) -> bool:
 
 def wrong_changes(report: dict, observed: dict) -> Iterator[Mistake]:
     """An incident names only its first and last primary, however many changes it holds."""
-    real, position = leaders(observed), 0
+    real, position, first = leaders(observed), 0, first_logged_term(observed)
     for incident in sorted(report["incidents"], key=lambda incident: incident["started_at"]):
         old, new = incident["old_primary"], incident["new_primary"]
         # An interruption of one primary must not be matched with a later term of the same member.
         if old == new and not had_other_primary(incident, observed):
             continue
-        if old == real[position] and new in real[position + 1:]:
-            position = real.index(new, position + 1)
+        # Changes whose lines are gone may be passed over.
+        start = next((number for number in range(position, max(position, first) + 1) if real[number] == old), None)
+        if start is not None and new in real[start + 1:]:
+            position = real.index(new, start + 1)
         elif new not in (None, old):
             lacks_only_old = old is None and new in real[position:]
-            yield Mistake(Grade.OPEN if lacks_only_old else Grade.FALSE, f"{old} → {new} is told, but the primaries were {' → '.join(real)}")
-    if position < len(real) - 1 and (position == 0 or real[position] != real[-1]):
-        yield omission(f"{' → '.join(real[position:])} is not told")
+            if not (lacks_only_old and first and new in real[position:first + 1]):
+                yield Mistake(Grade.OPEN if lacks_only_old else Grade.FALSE, f"{old} → {new} is told, but the primaries were {' → '.join(real)}",
+                              epoch(incident["started_at"]))
+    position = max(position, first)
+    if position < len(real) - 1 and (position == first or real[position] != real[-1]):
+        yield omission(f"{' → '.join(real[position:])} is not told", terms(observed)[position + 1][0])
 
 
 def windows(incidents: list[dict]) -> list[dict]:
@@ -177,21 +196,24 @@ def invented_incidents(report: dict, observed: dict) -> Iterator[Mistake]:
     for incident in report["incidents"]:
         start = epoch(incident["started_at"])
         if start < first_fault - GRACE or incident["ended_at"] and epoch(incident["ended_at"]) < first_fault:
-            yield falsehood(f"{incident['title']}: begins {first_fault - start:.0f} s before the first fault")
+            yield falsehood(f"{incident['title']}: begins {first_fault - start:.0f} s before the first fault", start)
         elif start > settled + GRACE and not observed["unmended"]:
-            yield falsehood(f"{incident['title']}: begins {start - settled:.0f} s after the last change")
+            yield falsehood(f"{incident['title']}: begins {start - settled:.0f} s after the last change", start)
     if len(report["incidents"]) > len(observed["steps"]):
         yield falsehood(f"{len(report['incidents'])} incidents for {len(observed['steps'])} steps")
     for gap in observed["outages"]:
         if sum(any(tells(window, gap, observed) for window in windows([incident])) for incident in report["incidents"]) > 1:
-            yield falsehood(f"one outage of {gap[1] - gap[0]:.1f} s is told in several incidents")
+            yield falsehood(f"one outage of {gap[1] - gap[0]:.1f} s is told in several incidents", gap[0])
 
 
 def missed_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[Mistake]:
     for gap in observed["outages"]:
-        is_noticeable = gap[1] - gap[0] >= NOTICEABLE or is_timed and overlap(observed["client_gaps"], *gap) >= NOTICEABLE_BY_CLIENT
+        if any(overlap([erased], *gap) for erased in observed.get("erased_outages", [])):
+            continue
+        is_noticeable = gap[1] - gap[0] >= NOTICEABLE or (
+            is_timed and gap[0] >= observed.get("client_from", 0) and overlap(observed["client_gaps"], *gap) >= NOTICEABLE_BY_CLIENT)
         if is_noticeable and not any(touches(window, gap, observed) for window in windows(report["incidents"])):
-            yield omission(f"{gap[1] - gap[0]:.1f} s without writes are not told")
+            yield omission(f"{gap[1] - gap[0]:.1f} s without writes are not told", gap[0])
 
 
 def wrong_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[Mistake]:
@@ -204,10 +226,14 @@ def wrong_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[Mist
         # While a proxy has two servers, single attempts fail after an outage; the observer records no gap so short.
         readings += [[]] if first - last_end < TOLERANCE else []
         last_end = last
-        if not any(fits(window, gaps, observed, is_timed) for gaps in readings or [[]]):
+        # Of an outage whose beginning is gone, the log shows only the rest.
+        readings += [[[min(max(start, first), end), end]] for start, end in observed.get("erased_outages", [])
+                     if touches(window, [start, end], observed)]
+        has_client = min([first, *(start for start, _ in probe)]) >= observed.get("client_from", 0)
+        if not any(fits(window, gaps, observed, is_timed and has_client) for gaps in readings or [[]]):
             yield falsehood(f"told {after_fault([ends(window, observed)], observed)} ({window['min_s']} to {window['max_s']} s"
                             f"{'' if window['to'] else ', not over'}); the observer had {after_fault(probe, observed)}, "
-                            f"the client {after_fault(client, observed)}")
+                            f"the client {after_fault(client, observed)}", probe[0][0] if probe else first)
 
 
 def fits(window: dict, gaps: list[list[float]], observed: dict, is_timed: bool) -> bool:

@@ -1,6 +1,4 @@
-"""How bad a mistake of a screen is, and the totals of many screens."""
-from collections import Counter
-from collections.abc import Iterable
+"""How bad a mistake of a screen is."""
 from dataclasses import dataclass
 from enum import IntEnum
 
@@ -20,32 +18,24 @@ class Grade(IntEnum):
 
 @dataclass(frozen=True)
 class Mistake:
+    """`at` is the time of the event that is told wrongly; None for the state at the end, and for what has no time."""
+
     grade: Grade
     text: str
+    at: float | None = None
 
 
 # The mistakes of one screen, by check. A check that holds has an empty list.
 Mistakes = dict[str, list[Mistake]]
 
 
-def omission(text: str) -> Mistake:
-    return Mistake(Grade.OPEN, text)
+def omission(text: str, at: float | None = None) -> Mistake:
+    return Mistake(Grade.OPEN, text, at)
 
 
-def falsehood(text: str) -> Mistake:
-    return Mistake(Grade.FALSE, text)
+def falsehood(text: str, at: float | None = None) -> Mistake:
+    return Mistake(Grade.FALSE, text, at)
 
 
 def of_check(mistakes: list[Mistake]) -> Grade:
     return max((mistake.grade for mistake in mistakes), default=Grade.RIGHT)
-
-
-def of_screen(mistakes: Mistakes) -> Grade:
-    return max(map(of_check, mistakes.values()), default=Grade.RIGHT)
-
-
-def totals(grades: Iterable[Grade]) -> str:
-    counts = Counter(grades)
-    all_clears = counts[Grade.FALSE_ALL_CLEAR]
-    return (f"{counts[Grade.RIGHT]} right, {counts[Grade.OPEN]} open, {counts[Grade.FALSE] + all_clears} false "
-            f"({all_clears} false all-clear{'' if all_clears == 1 else 's'})")

@@ -22,15 +22,26 @@ def stops(observed: dict, service: str) -> list[tuple[float, float]]:
 
 
 def without_unlogged_outages(observed: dict, order: str, has_client: bool) -> dict:
-    """A killed proxy or pooler logs nothing. Only a client, a pooler in use, or Compose while it follows can show that outage."""
+    """A killed proxy or pooler logs nothing, nor does a proxy without a log.
+
+    Only a client, a pooler in use, or Compose while it follows can show that outage.
+    """
     if has_client or order.startswith("follow"):
         return observed
     stack = observed["stack"]
     proxy, pooler = stack["options"]["proxy"], stack["options"]["pooler"]
     unwatched = [pooler] if pooler and stack["client"] else [proxy, pooler]
     kills = [(first, last) for service in unwatched for first, last in stops(observed, service)
-             if [first, f"kill {service}"] in observed["steps"]]
+             if [first, f"kill {service}"] in observed["steps"] or service == proxy and stack["proxy"]["log"] == "none"]
     return observed | {"outages": [part for outage in observed["outages"] if (part := logged_part(outage, kills, observed))]}
+
+
+def ends_unlogged(observed: dict, order: str, has_client: bool) -> bool:
+    """The whole stack is killed, and neither a client nor a following Compose can log that. The log is that of a moment before."""
+    options = observed["stack"]["options"]
+    last_steps = {step.split()[1]: step.split()[0] for _, step in observed["steps"] if " " in step}
+    services = [*options["dcs"], *options["members"], options["proxy"], *filter(None, [options["pooler"]])]
+    return not has_client and not order.startswith("follow") and all(last_steps.get(service) == "kill" for service in services)
 
 
 def logged_part(outage: list[float], kills: list[tuple[float, float]], observed: dict) -> list[float] | None:
@@ -78,7 +89,7 @@ def false_pooler_blame(report: dict, observed: dict) -> Iterator[Mistake]:
         if incident["kind"] == "pooler_outage" or incident["root_cause"]["code"] == "pooler_restart":
             start = claims.epoch(incident["started_at"])
             if not claims.overlap(stops(observed, pooler), start - claims.GRACE, start + claims.GRACE):
-                yield falsehood(f"{incident['title']}: the pooler ran at {incident['started_at']}")
+                yield falsehood(f"{incident['title']}: the pooler ran at {incident['started_at']}", start)
     was_stopped = claims.overlap(stops(observed, pooler), observed["to"] - claims.GRACE, observed["to"])
     if report["plan"] and report["plan"][0]["code"] == "start_pooler" and not was_stopped:
         yield falsehood("the first step starts a pooler that was not stopped")

@@ -41,11 +41,15 @@ class Scoreboard(unittest.TestCase):
         with patch.object(scoring, "judge", return_value={check: [Mistake(grade, "text")] for check, grade in checks.items()}):
             return scoreboard.compare("failscope", folder, accepts=accepts)
 
-    def test_the_last_line_counts_each_screen_by_its_worst_check(self) -> None:
+    def test_the_last_line_counts_recordings(self) -> None:
         self.passes(self.plain, primaries=Grade.OPEN, verdict=Grade.FALSE_ALL_CLEAR)
-        self.assertEqual(self.output.getvalue().splitlines()[-1], "5 screens: 0 right, 0 open, 5 false (5 false all-clears); "
-                         "1 cuts without the client: 0 right, 0 open, 1 false (1 false all-clear)")
-        self.assertIn("check primaries: 0 right, 5 open, 0 false", self.output.getvalue())
+        self.assertEqual(self.output.getvalue().splitlines()[-3:], [
+            "false all-clear: verdict 1", "open: primaries 1", "1 recording, 0 never false, 0 right afterwards, 1 with a false all-clear"])
+
+    def test_a_known_mistake_excuses_none_at_another_fault(self) -> None:
+        for at, accepts, passes in ((5, True, True), (6, False, True), (-5, False, False)):
+            with patch.object(scoring, "judge", return_value={"tracks": [Mistake(Grade.FALSE, "text", at)]}):
+                self.assertEqual(scoreboard.compare("failscope", self.packed, accepts=accepts), passes)
 
     def test_a_packed_recording_may_improve_but_not_get_worse(self) -> None:
         self.assertFalse(self.passes(self.packed, verdict=Grade.OPEN))

@@ -3,7 +3,7 @@ import unittest
 from failscope_lab import scoring, story
 
 STACK = {"options": {"pooler": "pgbouncer", "proxy": "lb"}, "names": {"pg1": "a"}, "prefixes": {"pg1": "demo-pg1"},
-         "proxy": {"resolves": False, "servers": {"pg1": "srv1"}}}
+         "proxy": {"log": "raw", "resolves": False, "servers": {"pg1": "srv1"}}}
 CALM = {"to": 100, "stack": STACK, "steps": [], "servers": {"a": [[0, "primary"]]}, "receivers": {}, "unmended": False,
         "outages": [], "client_gaps": [], "client_tail": []}
 
@@ -49,6 +49,11 @@ class Story(unittest.TestCase):
                 ("stop pgbouncer", 50, "mixed", False, False), ("kill lb", 50, "mixed", False, False)]:
             run = CALM | {"stack": STACK | {"client": "pgbench"}, "steps": [[50, step]], "outages": [[began, 100]]}
             self.assertEqual(story.without_unlogged_outages(run, order, has_client)["outages"], [] if is_excused else run["outages"])
+
+    def test_a_proxy_without_a_log_stops_as_silently_as_it_is_killed(self) -> None:
+        for log, outages in (("none", []), ("raw", [[50, 100]])):
+            run = CALM | {"stack": STACK | {"client": "", "proxy": {"log": log}}, "steps": [[50, "stop lb"]], "outages": [[50, 100]]}
+            self.assertEqual(story.without_unlogged_outages(run, "mixed", False)["outages"], outages)
 
     def test_a_killed_proxy_does_not_excuse_the_time_without_a_primary(self) -> None:
         for changes, end in [([[0, "standby"], [70, "primary"], [90, "primary"]], 70), ([[0, "primary"], [60, "down"]], 100)]:
