@@ -34,6 +34,11 @@ class ScreenTest(unittest.TestCase):
         shown, differences = screen.steps(page("a", ""), [entry("Do it.", "a"), entry("Do it.", "a"), entry("Go on.", "a") | {"code": "last"}])
         self.assertEqual(([(one.code, one.script) for one in shown], differences), ([("reinit_member", "a"), ("last", "")], []))
 
+    def test_the_same_step_for_another_member_has_the_same_conditions(self) -> None:
+        text = "Next\n  1. Start node1 when a leads.\n       b\n  2. Do the same for node2, with the same conditions and risk.\n       c\n" + MORE
+        shown, differences = screen.steps(text, [entry("Start node1 when a leads.", "b"), entry("Start node2 when a leads.", "c") | {"member": "node2"}])
+        self.assertEqual((shown[1].member, shown[1].text, differences), ("node2", "Start node2 when a leads.", []))
+
     def test_only_what_the_screen_shows_counts(self) -> None:
         for text in (page(""), page("# a"), "All is well."):
             shown, differences = screen.steps(text, [entry("Do it.", "a")])
@@ -61,14 +66,14 @@ class DriverTest(unittest.TestCase):
         self.enterContext(patch.object(driver, "PATIENCE", 2))
         self.witness = Mock(roles={"pg-1": "down", "pg-2": "primary"}, primaries=lambda: ["pg-2"])
 
-    def typed(self, *screens: str, pastes: int = 1) -> list[str]:
+    def typed(self, *screens: str, pastes: int = 1, only: str | None = None) -> list[str]:
         scratch = Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name in ("bin", "check"):
             (scratch / name).mkdir()
         site = self.witness.site = Mock(layout=LAYOUT, scratch=scratch, home=scratch, first_question=None, terminal=[],
                                         environment={"PATH": os.defpath}, status=lambda _: "running", idle=lambda _: time.sleep(0.01))
         site.until = partial(Site.until, site)
-        self.driver = driver.Driver(self.witness, "failscope", pastes)
+        self.driver = driver.Driver(self.witness, "failscope", pastes, only)
         self.driver.read = Mock(side_effect=[(text, screen.steps(text, [])[0], []) for text in screens])
         attempts, self.problems = self.driver.obey(scratch)
         return [attempt.step.script for attempt in attempts if attempt.is_taken]
@@ -86,6 +91,14 @@ class DriverTest(unittest.TestCase):
     def test_steps_that_work_need_no_check(self) -> None:
         self.assertEqual(self.typed(page("mkdir a", ": b"), pastes=2), ["mkdir a", ": b"])
         self.assertEqual((self.driver.question, self.problems), (None, ["unplanned exits with 1 when pasted again"]))
+
+    def test_a_case_may_allow_only_one_source_of_steps(self) -> None:
+        for only, question in (("pipe", None), ("check", ["check", "--compose"])):
+            self.assertEqual(self.typed(page(": a", CHECK, ": b"), only=only), [": a", ": b"])
+            self.assertEqual((self.driver.question, self.driver.referral), (question, None))
+
+    def test_a_failure_that_is_foretold_leads_to_the_next_step(self) -> None:
+        self.assertEqual(self.typed(page("false", ": b", first="If it is paused, the command fails.")), ["false", ": b"])
 
     def test_check_does_not_lead_to_itself(self) -> None:
         self.assertEqual(self.typed(page(CHECK), page(CHECK, ": a", ": CLUSTER", ": b")), [": a"])

@@ -33,7 +33,7 @@ class View:
 
     def runs(self, who: str) -> bool:
         site = self.witness.site
-        meant = self.named(who) or {name for name in site.layout.options.services if who in (name, site.layout.container(name))}
+        meant = self.named(who) or {name for name in site.layout.options.services if who.lower() in (name, site.layout.container(name))}
         return bool(meant) and all(site.status(service) == "running" for service in meant)
 
     def is_missing(self) -> bool:
@@ -89,11 +89,15 @@ def holds(condition: str, view: View) -> bool | None:
     return None
 
 
+def is_awaited(condition: str) -> bool:
+    return condition.lower().startswith(("when ", "once "))
+
+
 def obstacle(condition: str, view: View, patience: float) -> str | None:
     """Why a step with this condition is not taken, after the wait that its words ask for."""
     if holds(condition, view) is None:
         return f'the driver does not understand "{condition}"'
-    if condition.lower().startswith(("when ", "once ")):
+    if is_awaited(condition):
         view.witness.site.until(lambda: holds(condition, view), patience)
     # These ask whether a cheaper cure has failed, which needs its time.
     if re.search("brings no|still does not", condition):

@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TextIO
 
-from . import conditions, screen
+from . import conditions, misfires, screen
 from .screen import Step
-from .site import Site
+from .site import Container, Site
 from .witness import Witness
 
 PATIENCE = 90.0
@@ -31,6 +31,8 @@ class Attempt:
     mended: list[str] = field(default_factory=list)
     # Why its condition kept the driver from taking it.
     obstacle: str | None = None
+    has_waited_in_vain: bool = False
+    did_nothing: bool = False
 
     @property
     def is_taken(self) -> bool:
@@ -41,7 +43,20 @@ class Attempt:
         """Why the steps after it are not taken."""
         if self.step.placeholders and not self.obstacle:
             return "placeholder"
-        return "failure" if self.statuses and self.statuses[0] != 0 else None
+        return "failure" if self.has_failed else None
+
+    @property
+    def has_failed(self) -> bool:
+        """A failure that the step foretells is part of the plan; a command that hangs never is."""
+        status = self.statuses[0] if self.statuses else 0
+        return status is None or status != 0 and not misfires.is_announced(self.step.text, "fails")
+
+    @property
+    def misfire(self) -> str | None:
+        """What went wrong at the first paste, unless the step says that it may."""
+        if self.has_failed:
+            return self.failures[0]
+        return f"{self.step} does nothing" if self.did_nothing and not misfires.is_announced(self.step.text, "does nothing") else None
 
     @property
     def failures(self) -> list[str]:
@@ -82,10 +97,11 @@ def save_logs(site: Site, folder: Path) -> list[Path]:
 
 
 class Driver:
-    def __init__(self, witness: Witness, failscope: str, pastes: int) -> None:
+    def __init__(self, witness: Witness, failscope: str, pastes: int, only: str | None = None) -> None:
+        """With `only`, all steps come from the "pipe", or all from "check"."""
         self.witness, site = witness, witness.site
         self.site, self.failscope, self.pastes = site, failscope, pastes
-        self.question = site.first_question
+        self.only, self.question = only, ["check", "--compose"] if only == "check" else site.first_question
         # What led to `failscope check`: a "step", a "placeholder", a "failure" or a "hint".
         self.referral: str | None = None
         (site.scratch / "bin/failscope").symlink_to(failscope)
@@ -124,8 +140,8 @@ class Driver:
     def obey(self, folder: Path) -> tuple[list[Attempt], list[str]]:
         """Follows a screen, and that of the `failscope check` to which it leads. Also returns what went wrong."""
         text, steps, problems = self.read(folder)
-        if self.referral:
-            # The next screen is that of `failscope check` anyway.
+        if self.referral or self.only:
+            # The source of the next screen is settled.
             steps, question = [part for step in steps for part in screen.until_check([step])[0]], None
         else:
             steps, question = screen.until_check(steps)
@@ -138,7 +154,7 @@ class Driver:
         referral = dead_end or ("step" if question else "hint")
         if dead_end or not (screen.is_urgent(text) and any(attempt.is_taken for attempt in attempts)):
             question = question or screen.named_check(text, self.site.layout.project)
-        if self.referral or not question:
+        if self.referral or self.only or not question:
             if dead_end == "placeholder":
                 problems.append(f"no check fills the placeholders of {attempts[-1].step}")
             return attempts, problems
@@ -148,18 +164,27 @@ class Driver:
 
     def follow(self, step: Step, transcript: Path) -> Attempt:
         view = conditions.View(self.witness, step.member or "")
-        obstacle = next(filter(None, (conditions.obstacle(condition, view, PATIENCE) for condition in conditions.find(step.text))), None)
-        attempt = Attempt(step, time.time(), obstacle=obstacle)
+        obstacle, is_awaited = next(((found, conditions.is_awaited(condition)) for condition in conditions.find(step.text)
+                                     if (found := conditions.obstacle(condition, view, PATIENCE))), (None, False))
+        attempt = Attempt(step, time.time(), obstacle=obstacle, has_waited_in_vain=is_awaited)
         with open(transcript, "a", buffering=1) as output:
             print(f"== {time.strftime('%T', time.gmtime())} {step}: {step.text}", file=output)
             for _ in range(self.pastes if step.script and not (obstacle or step.placeholders) else 0):
                 print(f"$ {step.script}", file=output)
-                attempt.statuses.append(self.paste(step.script, output))
-                if attempt.dead_end:
+                before = self.containers()
+                attempt.statuses.append(self.paste(misfires.with_any_failure(step.script), output))
+                if attempt.statuses == [0]:
+                    attempt.did_nothing = misfires.does_nothing(step.script, self.site.layout, before, self.containers())
+                if attempt.statuses[0] != 0:
                     break
             attempt.mended = [] if obstacle else mend(self.site, step)
-            output.writelines(f"-- {text}\n" for text in attempt.failures + [f"mended at {member}" for member in attempt.mended])
+            notes = attempt.failures + [f"mended at {member}" for member in attempt.mended] + ["it did nothing"] * attempt.did_nothing
+            output.writelines(f"-- {text}\n" for text in notes)
         return attempt
+
+    def containers(self) -> dict[str, Container]:
+        self.site.refresh()
+        return self.site.containers
 
     def paste(self, script: str, output: TextIO) -> int | None:
         with open(output.name, errors="replace") as printed:

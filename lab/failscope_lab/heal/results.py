@@ -62,6 +62,11 @@ class Result:
                 for name, screen in self.screens.items() for damage in screen.damage if not damage.announced_by]
 
     @property
+    def misfires(self) -> list[str]:
+        """The commands that failed or did nothing, although their steps do not say so."""
+        return [f"{attempt.misfire} on screen {name}" for name, screen in self.screens.items() for attempt in screen.attempts if attempt.misfire]
+
+    @property
     def has_missed_fault(self) -> bool:
         return any(played.detection and played.detection.is_missed for played in self.rounds)
 
@@ -74,11 +79,11 @@ class Result:
         return sorted({name for screen in self.screens.values() for attempt in screen.attempts for name in attempt.step.placeholders})
 
     def document(self) -> dict:
-        return {"whole_after": self.whole_after, "harm": self.harm, "placeholders": self.placeholders} | asdict(self)
+        return {"whole_after": self.whole_after, "harm": self.harm, "misfires": self.misfires, "placeholders": self.placeholders} | asdict(self)
 
     def __str__(self) -> str:
-        notes = {"NOT JUDGED": self.error, "HARM": ", ".join(self.harm), "led to check by": self.referral,
-                 "problems": ", ".join(self.problems), "placeholders": ", ".join(self.placeholders)}
+        notes = {"NOT JUDGED": self.error, "HARM": ", ".join(self.harm), "MISFIRED": ", ".join(self.misfires),
+                 "led to check by": self.referral, "problems": ", ".join(self.problems), "placeholders": ", ".join(self.placeholders)}
         return " | ".join([f"seed {self.seed} ({self.seconds} s)", *map(str, self.rounds),
                            *(f"{title}: {text}" for title, text in notes.items() if text)])
 
@@ -92,6 +97,7 @@ def total(results: list[Result]) -> str:
               "led to check by a step": referrals.count("step"), "by a placeholder": referrals.count("placeholder"),
               "by a failure": referrals.count("failure"), "by a hint": referrals.count("hint"),
               "with harm": sum(bool(result.harm) for result in results), "with problems": sum(bool(result.problems) for result in results),
+              "misfired commands": sum(len(result.misfires) for result in results),
               "missed by check": sum(result.has_missed_fault for result in results),
               "placeholders": sum(len(result.placeholders) for result in results)}
     return ", ".join(f"{title}: {count}" for title, count in counts.items())

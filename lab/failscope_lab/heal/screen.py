@@ -7,7 +7,8 @@ COMMAND_INDENT = " " * 7
 # Other words in capitals are SQL, signals, variables or files.
 PLACEHOLDER = re.compile(r"(?<![\w$])(?!PG_VERSION)(?<!\$\{)(?:[A-Z]+(?:_[A-Z]+)+|CANDIDATE|CLUSTER|CONTAINER|CONTEXT|DATABASE|HOST\d?|MEMBER|NAMESPACE|POD"
                          r"|PROJECT|SERVICE|SINCE|UNIT|UNTIL)(?![\w=])")
-PROGRAMS = {"the dcs": "etcd", "the proxy": "haproxy", "the pooler": "pgbouncer"}
+PROGRAMS = {"the dcs": "etcd", "consul": "etcd", "the proxy": "haproxy", "the pooler": "pgbouncer"}
+SAME = re.compile(r"Do the same for (\S+?)(?:, with the same conditions and risk)?\.(?= |$)")
 # Steps whose sentence the driver carries out, with or without a command.
 BY_HAND = ("fix_network", "free_disk_space")
 
@@ -57,7 +58,9 @@ def is_urgent(screen: str) -> bool:
 def steps(screen: str, plan: list[dict]) -> tuple[list[Step], list[str]]:
     """The steps as they are printed, and where they differ from the report's plan."""
     section = re.search(r"^(?:Next|Soon)\n((?: .*\n)+)", screen, re.M)
-    shown = [step(text, plan) for text in re.split(r"^ {1,2}\d+\. ", section[1], flags=re.M)[1:]] if section else []
+    shown: list[Step] = []
+    for text in re.split(r"^ {1,2}\d+\. ", section[1], flags=re.M)[1:] if section else []:
+        shown.append(step(text, plan, shown[-1] if shown else None))
     differences = [f'"{one.text}" is not in the plan' for one in shown if not any(tells(one.text, entry) for entry in plan)]
     printed = {bare(line) for one in shown for line in one.commands}
     for entry in plan:
@@ -68,10 +71,13 @@ def steps(screen: str, plan: list[dict]) -> tuple[list[Step], list[str]]:
     return shown, differences
 
 
-def step(printed: str, plan: list[dict]) -> Step:
+def step(printed: str, plan: list[dict], previous: Step | None) -> Step:
     lines = [line for line in printed.splitlines() if not re.match(r"  \S", line)]
     commands = [line.strip() for line in lines if line.startswith(COMMAND_INDENT)]
     text = " ".join(line.strip() for line in lines if not line.startswith(COMMAND_INDENT))
+    # The conditions and warnings of the step before apply to this one too.
+    if (same := SAME.match(text)) and previous and previous.member:
+        text = previous.text.replace(previous.member, same[1]) + text[same.end():]
     entries = [entry for entry in plan if tells(text, entry)]
     if not entries:
         return Step("unplanned", None, text, None, commands)
