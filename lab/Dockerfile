@@ -29,6 +29,15 @@ USER root
 RUN apt-get update && apt-get install -y --no-install-recommends pgbouncer && rm -rf /var/lib/apt/lists/*
 USER postgres
 
+# For stacks with Consul: a member with Patroni's library for it, and a server. The lab mounts the program, which Debian 12 lacks.
+FROM pooled AS full-member
+USER root
+RUN pip install --no-cache-dir "patroni[consul]"
+USER postgres
+
+FROM base AS consul
+CMD ["consul", "agent", "-config-file=/etc/consul.json"]
+
 FROM member AS client
 USER root
 RUN mkdir -p /usr/share/man/man1 \

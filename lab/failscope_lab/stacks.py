@@ -181,8 +181,12 @@ def vary_neighbour(stack: Stack, dice: random.Random) -> Stack:
 def vary_dcs(stack: Stack, dice: random.Random) -> Stack:
     if dice.random() >= 0.3:
         return stack
+    return replace(with_consul(stack), consul_log_level=dice.choice(["INFO", "DEBUG"]))
+
+
+def with_consul(stack: Stack) -> Stack:
     options = replace(stack.options, dcs=[service.replace("etcd", "consul") for service in stack.options.dcs])
-    return replace(with_services(stack, options), dcs="consul", consul_log_level=dice.choice(["INFO", "DEBUG"]))
+    return replace(with_services(stack, options), dcs="consul")
 
 
 def with_services(stack: Stack, options: Options) -> Stack:

@@ -28,6 +28,8 @@ class Breakage:
     def inflict(self, fault: Fault) -> list[str]:
         """The services that were hit; none if all with that role are broken already."""
         self.site.idle(fault.delay)
+        if fault.place == "stack":
+            return self.stop_stack()
         primaries = self.witness.primaries()
         services = {"primary": primaries, "standby": [member for member in self.options.members if member not in primaries],
                     "dcs": self.options.dcs, "entrance": [self.options.proxy, self.options.pooler],
@@ -38,6 +40,14 @@ class Breakage:
             self.hit(fault.kind, service)
         self.broken += targets
         return targets
+
+    def stop_stack(self) -> list[str]:
+        """The client goes on, since no step is expected to start an application."""
+        services = [service for service in self.options.services if service != self.options.client]
+        self.site.docker("compose", "stop", *services)
+        self.site.refresh()
+        self.broken += services
+        return services
 
     def hit(self, kind: str, service: str) -> None:
         options = self.options

@@ -13,7 +13,7 @@ NOBODY = 65534
 
 class HostSite(Site):
     images = ("host",)
-    lacking_faults = ("disconnect", "new-address")
+    lacking_faults = ("disconnect", "new-address", "stack")
     foreign_programs = ("sudo", "systemctl", "kubectl", "docker")
     patroni_file = "/etc/patroni/config.yml"
 

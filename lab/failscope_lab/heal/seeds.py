@@ -23,7 +23,7 @@ LATER = {("kill", "proxy"): 6, ("kill", "pooler"): 6, ("freeze", "entrance"): 3,
 # Never drawn, since most need a decision or pass by themselves.
 BY_NAME = [("kill-ahead", "primary"), ("take-connections", "primary"), ("crash-process", "primary"), ("freeze-server", "primary"),
            ("foreign-identifier", "primary"), ("delete-data", "standby"), ("delete-control-file", "standby"), ("promote", "standby"),
-           ("too-much-memory", "standby"), ("freeze", "proxy")]
+           ("too-much-memory", "standby"), ("freeze", "proxy"), ("stop", "stack")]
 NAMES = sorted(f"{kind}:{place}" for kind, place in [*USUAL, *RARE, *LATER, *BY_NAME])
 SETTINGS = {"diverge": ["postgresql.use_pg_rewind=false"],
             "lose-wal": ["postgresql.use_slots=false", "postgresql.parameters.wal_keep_size=48MB"]}

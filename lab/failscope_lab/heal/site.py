@@ -41,6 +41,7 @@ class Site(ABC):
     foreign_programs = ("sudo", "systemctl", "kubectl", "ssh")
     patroni_file = "/etc/patroni.yml"
     proxy_resolves = True
+    dcs = "etcd"
     # The arguments of failscope for the first screen; without them, it reads the pipe.
     first_question: list[str] | None = None
 

@@ -25,6 +25,7 @@ def grouped(lines: list[str], seed: int) -> list[str]:
 
 class StackSite(Site):
     images = ("pooled", "client")
+    consul_images = ("full-member", "consul")
 
     def __init__(self, seed: int, settings: list[str], scratch: Path, stack: stacks.Stack | None = None) -> None:
         stack = stack or stacks.choose(seed)
@@ -34,6 +35,7 @@ class StackSite(Site):
         # It only supplies files and variables, and is never created.
         self.model = StackCluster(self.stack, marks_sessions=False)
         self.description, self.entrance, self.proxy_resolves = str(stack), stack.entrance, stack.proxy.resolves
+        self.dcs = stack.dcs
         self.log_options = ["--timestamps"] if printing.has_timestamps(stack.order) else []
 
     def service(self, name: str) -> dict:
@@ -43,6 +45,11 @@ class StackSite(Site):
         return {"hostname": name} | ({} if prefix == f"{name}-1" else {"container_name": prefix}) | kinds[name](name)
 
     def store(self, name: str) -> dict:
+        if self.dcs == "consul":
+            file = self.write(f"{name}.json", stacks.consul_configuration(self.stack, name))
+            # Consul keeps the servers' addresses in its data.
+            return {"image": "failscope-lab/consul", "networks": {"default": {"ipv4_address": self.layout.options.address(name)}},
+                    "volumes": [f"{programs.CONSUL}:/usr/local/bin/consul:ro", f"{file}:/etc/consul.json:ro", f"{self.disk(name)}:/tmp/consul"]}
         return {"image": image("etcd"), "command": ["etcd"], "environment": self.model.dcs_environment(name),
                 "volumes": [f"{self.disk(name)}:/var/lib/etcd"]}
 
@@ -54,7 +61,7 @@ class StackSite(Site):
         if self.stack.pooler == "members":
             service |= {"image": "failscope-lab/pooled", "volumes": volumes + self.pooler(name)["volumes"],
                         "command": ["sh", "-c", "pgbouncer /etc/pgbouncer/pgbouncer.ini & exec patroni /etc/patroni.yml"]}
-        return service
+        return service | ({"image": "failscope-lab/full-member"} if self.dcs == "consul" else {})
 
     def proxy(self, name: str) -> dict:
         command = ["haproxy", "-W", "-db", "-f", "/etc/haproxy/haproxy.cfg"]

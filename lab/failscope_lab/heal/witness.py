@@ -142,6 +142,17 @@ class Witness:
         return []
 
     def keys(self, service: str) -> dict[str, str]:
+        return self.consul_keys(service) if self.site.dcs == "consul" else self.etcd_keys(service)
+
+    def consul_keys(self, service: str) -> dict[str, str]:
+        folder = f"service/{self.options.scope}/"
+        with closing(http.client.HTTPConnection(service, 8500)) as connection:
+            connection.sock = self.site.connect(service, 8500, TIMEOUT)
+            connection.request("GET", f"/v1/kv/{folder}?recurse")
+            pairs = json.load(connection.getresponse())
+        return {pair["Key"].removeprefix(folder): base64.b64decode(pair["Value"] or "").decode() for pair in pairs}
+
+    def etcd_keys(self, service: str) -> dict[str, str]:
         folder = f"/service/{self.options.scope}"
         request = {name: base64.b64encode((folder + end).encode()).decode() for name, end in (("key", "/"), ("range_end", "0"))}
         with closing(http.client.HTTPConnection(service, 2379)) as connection:
