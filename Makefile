@@ -137,14 +137,15 @@ lab: build       ## run the cluster in network namespaces and print its log as c
 	lab/lab install --patroni $(or $(PATRONI),4.0.5) --tools
 	lab/lab up --patroni $(or $(PATRONI),4.0.5)
 
-chaos: build     ## play random faults on random stacks, four side by side, and compare with the observer (root; SEEDS='1 2 3 4', ONE_FAULT=1)
+chaos: build     ## play random faults on random stacks, four side by side, and compare with the observer (root; SEEDS='1 2 3 4', ONE_FAULT=1, EVERYDAY=1)
 	@scripts/setup chaos
-	lab/lab chaos -o .build/chaos $(if $(ONE_FAULT),--one-fault) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 4))
+	lab/lab chaos -o .build/chaos $(if $(ONE_FAULT),--one-fault) $(if $(EVERYDAY),--everyday) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 4))
 
-heal: build      ## break stacks on a Docker engine, do what the screens say, and fail on harm (root; SEEDS='1 2 3', JOBS=6, ROUNDS=3, FAULTS=kill:proxy, CONTAINERS=1, HOSTS=1)
+heal: build      ## break stacks on a Docker engine, do what the screens say, and fail on harm (root; SEEDS='1 2 3', JOBS=6, ROUNDS=3, FAULTS=kill:proxy, CONTAINERS=1, HOSTS=1, CONSUL=1, STOPS=all)
 	@scripts/setup $(if $(HOSTS),hosts)
 	lab/lab heal $(if $(CONTAINERS),--containers) $(if $(HOSTS),--hosts) $(if $(JOBS),--jobs $(JOBS)) $(if $(ROUNDS),--rounds $(ROUNDS)) \
-	  $(addprefix --fault ,$(FAULTS)) $(or $(SEEDS),1 2 3 4 5 6 7 8 9 10 11 12)
+	  $(if $(CONSUL),--consul) $(addprefix --fault ,$(FAULTS)) \
+	  $(if $(STOPS),--stops $(filter-out all,$(STOPS)),$(or $(SEEDS),1 2 3 4 5 6 7 8 9 10 11 12))
 
 alarms: build    ## watch a cluster through everyday noise and lasting troubles, and fail on a missing or extra alert (root; MINUTES=20)
 	lab/lab alarms $(if $(MINUTES),--noise $(MINUTES))

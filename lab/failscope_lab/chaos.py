@@ -11,7 +11,7 @@ from dataclasses import asdict, dataclass, replace
 from functools import partial
 from pathlib import Path
 
-from . import printing, processes, stacks, truth, wire
+from . import everyday, excerpts, printing, processes, retention, stacks, truth, wire
 from .journal import Line
 from .stack_lab import StackLab, without_observer
 from .workers import side_by_side
@@ -57,6 +57,14 @@ class Fault:
     step: str
     cure: str | None
     place: str
+
+
+@dataclass(frozen=True)
+class Programme:
+    """With `operations`, a run has everyday operations in place of faults: these, or if there are none, those of the seed."""
+
+    one_fault: bool = False
+    operations: list[str] | None = None
 
 
 @dataclass(frozen=True)
@@ -142,35 +150,56 @@ def play_series(lab: StackLab, faults: list[Fault], dice: random.Random) -> Iter
     lab.idle(CALM_START)
     for fault in faults:
         yield from play(lab, [fault], dice)
-        # A cluster that does not recover by itself is a case too.
-        with suppress(TimeoutError):
-            lab.until(lambda: lab.is_whole() and lab.view.last_write_ok() > time.time() - 1, "recovery", CALM_END)
-        lab.idle(SERIES_PAUSE)
+        await_recovery(lab, CALM_END)
         yield
 
 
-def play_seed(lab: StackLab, seed: int, one_fault: bool) -> Iterator[None]:
+def await_recovery(lab: StackLab, patience: float) -> None:
+    # A cluster that does not recover by itself is a case too.
+    with suppress(TimeoutError):
+        lab.until(lambda: lab.is_whole() and lab.view.last_write_ok() > time.time() - 1, "recovery", patience)
+    lab.idle(SERIES_PAUSE)
+
+
+def play_everyday(lab: StackLab, seed: int, named: list[str]) -> Iterator[None]:
+    """Yields as `play_series` does, except after the last recovery, which is the end of the run."""
+    operator = everyday.Operator(lab, seed, FIRST_LOOK)
+    lab.idle(CALM_START)
+    for number, operation in enumerate(everyday.plan(seed, named)):
+        if number:
+            yield
+        yield from operator.perform(operation)
+        # Until then, the observer's last write may be from before a restart.
+        lab.idle(2)
+        await_recovery(lab, everyday.RETURN_PATIENCE)
+
+
+def play_seed(lab: StackLab, seed: int, programme: Programme) -> Iterator[None]:
+    if programme.operations is not None:
+        yield from play_everyday(lab, seed, programme.operations)
+        return
     kinds, dice = repertoire(seed, lab.stack), random.Random(seed)
-    if is_series(seed) and not one_fault:
+    if is_series(seed) and not programme.one_fault:
         yield from play_series(lab, plan_series(seed, lab.stack.ttl, kinds), dice)
     else:
-        yield from play(lab, plan(seed, lab.stack.ttl, one_fault, kinds), dice)
+        yield from play(lab, plan(seed, lab.stack.ttl, programme.one_fault, kinds), dice)
     lab.idle(CALM_END)
 
 
-def record_all(seeds: list[int], folder: Path, one_fault: bool, jobs: int) -> bool:
+def record_all(seeds: list[int], folder: Path, programme: Programme, jobs: int) -> bool:
     """Whether every seed was recorded."""
-    recorded = list(side_by_side(partial(record, folder=folder, one_fault=one_fault), dict.fromkeys(seeds), jobs))
+    recorded = list(side_by_side(partial(record, folder=folder, programme=programme), dict.fromkeys(seeds), jobs))
     return all(recorded)
 
 
-def record(seed: int, folder: Path, one_fault: bool) -> bool:
+def record(seed: int, folder: Path, programme: Programme) -> bool:
+    has_cuts = seed >= stacks.FIRST_VARIED_SEED or programme.operations is not None
     stack = stacks.choose_varied(seed)
     lab = StackLab(stack)
     try:
         lab.up()
         # The cuts cannot be made afterwards, because pg_rewind replaces log files and discards rows.
-        cuts = [take(lab, seed) for _ in play_seed(lab, seed, one_fault) if seed >= stacks.FIRST_VARIED_SEED]
+        cuts = [take(lab, seed) for _ in play_seed(lab, seed, programme) if has_cuts]
         save(lab, take(lab, seed), cuts, folder / str(seed))
     except (OSError, RuntimeError, wire.ServerError) as error:
         log = folder / f"{seed}-failed.log"
@@ -220,11 +249,12 @@ def observe(lab: StackLab, seed: int) -> dict:
         "client_gaps": [[before, after] for before, after in zip(rows, [*rows[1:], ended]) if after - before > CLIENT_GAP],
         "two_primaries": [[span["from"], span["to"] or ended] for span in truth.dual_primary(lab)],
         "lost_rows": lost_rows(lab),
+        "operations": list(lab.operations), "removals": list(lab.removals),
     }
 
 
 def lost_rows(lab: StackLab) -> list[float] | None:
-    """The client's rows that the primary lacks, or the observer's if no client writes; None if neither answer would be false."""
+    """The times of the client's rows that the primary lacks, or of the observer's if no client writes; None if no answer would be false."""
     primaries = lab.primaries()
     if len(primaries) != 1 or any(pid == processes.postmaster(lab.cluster.boxes[primaries[0]]) for _, pid in lab.frozen):
         return None
@@ -233,7 +263,8 @@ def lost_rows(lab: StackLab) -> list[float] | None:
         return sorted(set(rows) - {float(row[0]) for row in lab.sql(primaries[0], query)})
 
     try:
-        own = missing([event["value"]["n"] for event in lab.view.select("write", "ok")], "SELECT n FROM probe_writes")
+        written = {event["value"]["n"]: event["t"] for event in lab.view.select("write", "ok")}
+        own = [written[number] for number in missing(list(written), "SELECT n FROM probe_writes")]
         if not lab.rows_query:
             return own
         return missing(lab.seen_rows(), lab.rows_query) or (None if own else [])
@@ -250,21 +281,38 @@ def save(lab: StackLab, end: Moment, cuts: list[Moment], folder: Path) -> None:
     shutil.rmtree(folder, ignore_errors=True)
     save_logs([line for line in lines if line.at < end.observed["steps"][0][0]], lab.stack, seed, folder / "start")
     write(folder / "haproxy.cfg", stacks.haproxy_configuration(lab.stack))
+    end.observed["excerpts"] = save_excerpts([line for line in lines if line.at <= end.observed["to"]], lab.stack, end.observed, folder)
     places = {folder / f"cuts/{number:02}": cut for number, cut in enumerate(cuts, 1)} | {folder: end}
     for place, moment in places.items():
-        save_logs([line for line in lines if line.at <= moment.observed["to"]], lab.stack, seed, place)
+        save_logs([line for line in lines if line.at <= moment.observed["to"]], lab.stack, seed, place, moment.observed)
         for path, content in moment.files.items():
             write(place / path, "".join(without_observer(row, address) or "" for row in content.splitlines(keepends=True)))
         write(place / "observed.json", json.dumps(moment.observed) + "\n")
 
 
-def save_logs(lines: list[Line], stack: stacks.Stack, seed: int, folder: Path) -> None:
-    if stack.client_file:
-        write(folder / stack.client_file, "".join(line.text + "\n" for line in lines if line.service == stack.options.client))
-        lines = [line for line in lines if line.service != stack.options.client]
+def save_client_file(lines: list[Line], stack: stacks.Stack, folder: Path) -> list[Line]:
+    """Returns the lines that Compose has."""
+    if not stack.client_file:
+        return lines
+    write(folder / stack.client_file, "".join(line.text + "\n" for line in lines if line.service == stack.options.client))
+    return [line for line in lines if line.service != stack.options.client]
+
+
+def save_logs(lines: list[Line], stack: stacks.Stack, seed: int, folder: Path, observed: dict | None = None) -> None:
+    """`observed` tells which containers were removed."""
+    lines = save_client_file(lines, stack, folder)
     for order in printing.ORDERS:
         name = "compose" if order == stack.order else f"orders/{order}"
-        write(folder / f"{name}.log.gz", printing.compose_log(lines, stack.prefixes, order, seed))
+        held = retention.held(lines, retention.removed(observed or {}, order))
+        write(folder / f"{name}.log.gz", printing.compose_log(held, stack.prefixes, order, seed))
+
+
+def save_excerpts(lines: list[Line], stack: stacks.Stack, observed: dict, folder: Path) -> dict[str, dict]:
+    chosen = excerpts.choose(lines, observed)
+    for name, excerpt in chosen.items():
+        held = retention.held(save_client_file(lines, stack, folder / name), excerpt.lost)
+        write(folder / name / "compose.log.gz", printing.compose_log(held, stack.prefixes, excerpt.order, observed["seed"]))
+    return {name: asdict(excerpt) for name, excerpt in chosen.items()}
 
 
 def write(path: Path, text: str) -> None:

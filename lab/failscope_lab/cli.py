@@ -8,9 +8,9 @@ import sys
 from pathlib import Path
 
 from . import cluster as clusters
-from . import archives, chaos, control, drill, faults, forms, managers, programs, recorder, scenario, scoreboard, stacks
+from . import archives, chaos, control, drill, everyday, faults, forms, managers, programs, recorder, scenario, scoreboard, stacks
 from .alarms import shift, troubles
-from .heal import cures, engine, seeds, tour, trial
+from .heal import cures, engine, seeds, stops, tour, trial
 from .heal.container_site import ContainerSite
 from .heal.host_site import HostSite
 from .heal.stack_site import StackSite
@@ -60,7 +60,11 @@ def parser():
                        help=f"from {stacks.FIRST_VARIED_SEED} on, stacks vary more, and multiples of ten have ten faults; "
                             "without any, compare what FOLDER already holds")
     storm.add_argument("-o", "--output", required=True, type=Path, metavar="FOLDER")
-    storm.add_argument("--one-fault", action="store_true", help="give each run exactly one fault")
+    kinds = storm.add_mutually_exclusive_group()
+    kinds.add_argument("--one-fault", action="store_true", help="give each run exactly one fault")
+    kinds.add_argument("--everyday", action="store_true", help=f"give each run {everyday.COUNT} everyday operations in place of faults")
+    kinds.add_argument("--operation", action="append", choices=everyday.NAMES, metavar="VERB:PLACE",
+                       help=f"play this everyday operation; repeat it for further ones: {', '.join(everyday.NAMES)}")
     storm.add_argument("--jobs", type=int, default=4, help="how many runs go side by side; default: %(default)s")
     storm.add_argument("--all-orders", action="store_true", help="score the log in every order of Compose, not only in the seed's")
     storm.add_argument("--scenarios", nargs="*", metavar="SCENARIO",
@@ -109,12 +113,16 @@ def add_heal(commands: argparse._SubParsersAction) -> None:
     heal.add_argument("--rounds", type=int, default=1, help="how often each stack is broken, in one growing log; default: %(default)s")
     heal.add_argument("--fault", action="append", default=[], metavar="KIND:PLACE",
                       help="play this in place of the seed's faults; repeat it for further rounds, and join those of one round with +")
+    heal.add_argument("--consul", action="store_true", help="replace etcd in the seed's stack by Consul")
+    heal.add_argument("--only", choices=["pipe", "check"], help="take all steps from the piped log, or all from `failscope check`")
     kinds = heal.add_mutually_exclusive_group()
     kinds.add_argument("--containers", action="store_true", help="use docker-compose.yml in place of the seed's stack")
     kinds.add_argument("--hosts", action="store_true", help="use Debian hosts with systemd, over ssh")
     kinds.add_argument("--tour", action="store_true", help="without seeds: run the steps of docs/lab.md, and check the outages that are told")
     kinds.add_argument("--cures", nargs="*", metavar="WORD",
                        help="without seeds: try the advice that needs a decision or can wait, in the cases with such a word in their name")
+    kinds.add_argument("--stops", nargs="*", choices=stops.CASES, metavar="CASE",
+                       help=f"without seeds: start a stopped stack, or a member that only looks stopped; default: {' '.join(stops.CASES)}")
     heal.set_defaults(run=run_heal)
 
 
@@ -217,7 +225,8 @@ def run_chaos(arguments: argparse.Namespace) -> int:
     if arguments.seeds:
         require_root()
         prepare_stacks(arguments.seeds)
-        is_recorded = chaos.record_all(arguments.seeds, arguments.output, arguments.one_fault, arguments.jobs)
+        programme = chaos.Programme(arguments.one_fault, [] if arguments.everyday else arguments.operation)
+        is_recorded = chaos.record_all(arguments.seeds, arguments.output, programme, arguments.jobs)
     if arguments.scenarios is not None:
         require_root()
         names = arguments.scenarios or drill.USUAL
@@ -238,27 +247,42 @@ def run_pack(arguments: argparse.Namespace) -> int:
 
 
 def run_heal(arguments: argparse.Namespace) -> int:
-    is_fixed = arguments.tour or arguments.cures is not None
-    kind: trial.Kind = HostSite if arguments.hosts else ContainerSite if arguments.containers or is_fixed else StackSite
-    jobs = arguments.jobs if arguments.jobs is not None else 6 if kind is StackSite else 2
+    has_stops = arguments.stops is not None
+    needs_containers = arguments.tour or arguments.cures is not None
+    is_fixed = needs_containers or has_stops
+    kind: trial.Kind = HostSite if arguments.hosts else ContainerSite if arguments.containers or needs_containers else StackSite
+    jobs = arguments.jobs if arguments.jobs is not None else 6 if kind is StackSite and not is_fixed else 2
     if min(jobs, arguments.rounds) < 1:
         sys.exit("lab: --jobs and --rounds must be at least 1")
-    if is_fixed == bool(arguments.seeds) or is_fixed and arguments.fault:
-        sys.exit("lab: heal needs seeds, except that --tour and --cures take neither seeds nor faults")
-    try:
-        named = [seeds.named(text) for text in arguments.fault]
-    except ValueError as error:
-        sys.exit(f"lab: {error}")
-    if impossible := {fault.kind for faults in named for fault in faults} & set(kind.lacking_faults):
-        sys.exit(f"lab: {min(impossible)} cannot be played on this kind of stack")
+    if is_fixed == bool(arguments.seeds) or is_fixed and (arguments.fault or arguments.consul or arguments.only):
+        sys.exit("lab: heal needs seeds, except that --tour, --cures and --stops take no seeds, --fault, --consul or --only")
+    if arguments.consul and kind is not StackSite or arguments.only and kind is HostSite:
+        sys.exit("lab: --consul needs a seed's own stack, and --only needs Compose")
+    named = named_faults(arguments.fault, [*kind.lacking_faults, *(["foreign-identifier"] if arguments.consul else [])])
     failscope, folder = programs.failscope(), arguments.output.resolve()
     require_root()
-    engine.make_images(kind.images)
+    cases = arguments.stops or list(stops.CASES) if has_stops else []
+    needs_consul = arguments.consul or any(stops.CASES[name].has_consul for name in cases)
+    if needs_consul:
+        programs.install_consul()
+    engine.make_images((() if has_stops else kind.images) + (StackSite.consul_images if needs_consul else ()))
     if arguments.tour:
         return tour.run(failscope, folder / "tour", arguments.rounds)
+    if has_stops:
+        return stops.run(cases, trial.Setup(failscope, folder / "stops", kind, 1, []), jobs)
     if is_fixed:
         return cures.run(failscope, folder / "cures", arguments.cures, jobs)
-    return trial.play_all(arguments.seeds, trial.Setup(failscope, folder, kind, arguments.rounds, named), jobs)
+    return trial.play_all(arguments.seeds, trial.Setup(failscope, folder, kind, arguments.rounds, named, arguments.consul, arguments.only), jobs)
+
+
+def named_faults(texts: list[str], lacking: list[str]) -> list[list[seeds.Fault]]:
+    try:
+        named = [seeds.named(text) for text in texts]
+    except ValueError as error:
+        sys.exit(f"lab: {error}")
+    if impossible := [f"{fault.kind}:{fault.place}" for faults in named for fault in faults if fault.kind in lacking or fault.place in lacking]:
+        sys.exit(f"lab: {impossible[0]} cannot be played on this kind of stack")
+    return named
 
 
 def prepare_stacks(chosen_seeds: list[int]) -> None:
@@ -266,7 +290,8 @@ def prepare_stacks(chosen_seeds: list[int]) -> None:
     for jar in programs.JARS:
         programs.existing(jar, "scripts/setup chaos")
     if any(stacks.choose_varied(seed).dcs == "consul" for seed in chosen_seeds):
-        programs.install_consul(Options().patroni)
+        programs.install_consul()
+        programs.install_consul_library(Options().patroni)
 
 
 def run_form(arguments):

@@ -4,10 +4,10 @@ import json
 import shlex
 import subprocess
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from . import claims, printing, stacks, story
+from . import claims, printing, retention, stacks, story
 from .grades import Mistake, Mistakes
 
 CUT_WITHOUT_CLIENT = "cut without the client"
@@ -42,6 +42,7 @@ class View:
     pipe: str = ""
     order: str = ""
     has_client: bool = False
+    lost: retention.Lost = field(default_factory=dict)
 
     def command(self, failscope: str) -> str:
         return f"{self.pipe} | {shlex.join([failscope, 'analyze', *self.logs.inputs])}"
@@ -72,12 +73,28 @@ def has_patroni_files(stack: dict) -> bool:
     return stack.get("patroni_log") == "files"
 
 
-def screens(folder: Path, stack: dict, order: str, name: str) -> Iterator[View]:
+def piped(folder: Path, stack: dict, order: str, name: str, lost: retention.Lost) -> View:
+    view = View(name, "whole", load(folder, stack, order), is_timed(stack, order), pipe(folder, stack, order), order, bool(stack["client"]), lost)
+    return replace(view, name=f"{name} without Patroni", kind="indirect") if has_patroni_files(stack) else view
+
+
+def lost_lines(observed: dict, order: str, has_files: bool) -> retention.Lost:
+    lost = retention.removed(observed, order)
+    return retention.with_patroni_files(observed, lost) if has_files and has_patroni_files(observed["stack"]) else lost
+
+
+def screens(folder: Path, observed: dict, order: str, name: str) -> Iterator[View]:
     """What a user gives failscope: first the pipe, and then the members' log files too."""
-    view = View(name, "whole", load(folder, stack, order), is_timed(stack, order), pipe(folder, stack, order), order, bool(stack["client"]))
-    yield replace(view, name=f"{name} without Patroni", kind="indirect") if has_patroni_files(stack) else view
+    yield (view := piped(folder, observed["stack"], order, name, lost_lines(observed, order, False)))
     if (folder / "files").is_dir():
-        yield replace(view, name=f"{name} with files", logs=replace(view.logs, files=folder / "files"))
+        yield replace(view, name=f"{name} with files", kind="whole", logs=replace(view.logs, files=folder / "files"),
+                      lost=lost_lines(observed, order, True))
+
+
+def excerpts(folder: Path, observed: dict) -> Iterator[View]:
+    """Older recordings have none."""
+    for name, excerpt in observed.get("excerpts", {}).items():
+        yield piped(folder / name, observed["stack"] | {"order": excerpt["order"]}, excerpt["order"], excerpt["option"], excerpt["lost"])
 
 
 def prefixed_lines(logs: Logs) -> list[tuple[str, bytes]]:
@@ -90,7 +107,8 @@ def cut_without_client(folder: Path, observed: dict) -> View:
     order = stack["order"]
     stream = b"".join(line for prefix, line in prefixed_lines(load(folder, stack, order)) if prefix != client)
     logs = Logs(stream, files=folder / "files" if has_patroni_files(stack) else None)
-    return View(CUT_WITHOUT_CLIENT, "whole", logs, pipe=f"{pipe(folder, stack, order)} | grep -v '^{client} *|'", order=order)
+    return View(CUT_WITHOUT_CLIENT, "whole", logs, pipe=f"{pipe(folder, stack, order)} | grep -v '^{client} *|'", order=order,
+                lost=lost_lines(observed, order, True))
 
 
 def views(folder: Path, observed: dict, all_orders: bool) -> Iterator[View]:
@@ -99,17 +117,19 @@ def views(folder: Path, observed: dict, all_orders: bool) -> Iterator[View]:
     if stack:
         for order in printing.ORDERS if all_orders else [stack["order"]]:
             start = View("start", "start", load(folder / "start", stack, order), pipe=pipe(folder / "start", stack, order))
-            for view in (*screens(folder, stack, order, "whole"), start):
+            for view in (*screens(folder, observed, order, "whole"), start):
                 yield replace(view, name=f"{view.name}, {order}") if all_orders else view
+        yield from excerpts(folder, observed)
     else:
         # Recordings of the stack of docker-compose.yml lack the start and the standbys' streams.
         yield View("whole", "part", logs)
     members = [stack["prefixes"][service] for service in stack["names"]] if stack else observed["servers"]
     lines = prefixed_lines(logs)
     files = folder / "files" if has_patroni_files(stack) else None
+    lost = lost_lines(observed, stack["order"], True) if stack else {}
     if observed["client"]:
-        yield View("no client", "part", Logs(b"".join(line for prefix, line in lines if prefix != observed["client"]), files=files))
-    yield View("members", "part", Logs(b"".join(line for prefix, line in lines if prefix in members), files=files))
+        yield View("no client", "part", Logs(b"".join(line for prefix, line in lines if prefix != observed["client"]), files=files), lost=lost)
+    yield View("members", "part", Logs(b"".join(line for prefix, line in lines if prefix in members), files=files), lost=lost)
 
 
 def cases(folder: Path, observed: dict, all_orders: bool) -> Iterator[tuple[str, View, dict]]:
@@ -119,15 +139,16 @@ def cases(folder: Path, observed: dict, all_orders: bool) -> Iterator[tuple[str,
         seen = json.loads(path.read_text())
         at, step = seen["steps"][-1]
         moment = f"({path.parent.name}, {seen['to'] - at:.0f} s after {step})"
-        for view in screens(path.parent, seen["stack"], seen["stack"]["order"], "cut"):
-            yield f"{view.name} {moment}", view, seen
+        shown = [(view, seen) for view in screens(path.parent, seen, seen["stack"]["order"], "cut")]
         if seen["client"]:
             # The client's last lines cannot be held against a screen that was not given them.
-            yield f"{CUT_WITHOUT_CLIENT} {moment}", cut_without_client(path.parent, seen), seen | {"client_tail": []}
+            shown.append((cut_without_client(path.parent, seen), seen | {"client_tail": []}))
+        yield from ((f"{view.name} {moment}", view, truth) for view, truth in shown if not story.ends_unlogged(seen, view.order, view.has_client))
 
 
 def judge(failscope: str, view: View, observed: dict) -> Mistakes:
     report, stack = view.logs.ask(failscope, "analyze"), observed.get("stack", {})
+    observed = retention.applied(observed, view.lost, view.is_timed)
     has_patroni = bool(view.logs.files) or not has_patroni_files(stack)
     checks = {"clocks": claims.false_clocks(report)}
     if has_patroni:

@@ -2,6 +2,7 @@
 import re
 import shlex
 import shutil
+import signal
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -14,6 +15,7 @@ from .lab import Lab
 # PostgreSQL marks each session's lines, so that those of the observer can be left out; no recording keeps the mark.
 MARKED_PREFIX = "'%m [%p] %q<<%u@%h>>'"
 MARK = re.compile(r"<<\S*?@\S*?>>")
+STOP_GRACE = 10.0
 
 
 def without_observer(text: str, address: str) -> str | None:
@@ -71,6 +73,16 @@ class StackCluster(Cluster):
             box.command = ["sh", "-c", f"exec {shlex.join(box.command)} >/dev/null 2>&1"]
         return box
 
+    def delete_volumes(self, service: str) -> None:
+        """Consul keeps its data in /tmp."""
+        for path in [path for kind in ("database", "etcd", "tmp") for path in (self.state / service / kind).glob("*")]:
+            if path.is_dir():
+                shutil.rmtree(path)
+            else:
+                path.unlink()
+        if service in self.options.members and self.stack.patroni_log == "files":
+            self.folder(service, "database/patroni_log")
+
     def client_program(self, service: str) -> tuple[list[str], dict[str, str]]:
         shutil.copytree(LAB / "clients", self.state / service / "etc/clients")
         if service == self.options.neighbour:
@@ -93,6 +105,9 @@ class StackLab(Lab):
         self.stack = stack
         self.client = client = stacks.CLIENTS.get(stack.client)
         self.rows_query = f"SELECT extract(epoch FROM {client.column}) AS at FROM {client.table}" if client and client.table else None
+        # For the recording: each everyday operation with its time, and each removed container with its time and the verb.
+        self.operations: list[list] = []
+        self.removals: list[list] = []
 
     def up(self, wait: bool = True) -> None:
         """Starts everything at once, as Compose does without health checks, so that any member may become the first primary."""
@@ -119,6 +134,34 @@ class StackLab(Lab):
         super().prepare_database(member)
         if self.client and self.client.definition:
             self.sql(member, self.client.definition)
+
+    def prepare_new_cluster(self) -> None:
+        self.until(self.primaries, "primary")
+        primary = self.primaries()[0]
+        self.prepare_database(primary)
+        # pgbench makes its tables only when it starts, and a client that logs into a file has gone on.
+        if self.stack.client.startswith("pgbench") and self.stack.client_file:
+            self.cluster.boxes[primary].execute("pgbench", "--initialize", "--host", "/var/run/postgresql", "--username", "postgres")
+
+    def halt_together(self, services: list[str], is_kill: bool) -> None:
+        """As `docker compose stop` or `kill`, which signal all containers before they wait for any."""
+        boxes = [self.cluster.boxes[service] for service in services]
+        for box in boxes:
+            self.performed["faults"].append({"t": round(time.time(), 3), "step": f"{'kill' if is_kill else 'stop'} {box.service}"})
+            box.signal(signal.SIGKILL if is_kill else signal.SIGTERM)
+        with suppress(TimeoutError):
+            self.until(lambda: not any(box.running for box in boxes), "exit", STOP_GRACE)
+        for box in boxes:
+            if box.running:
+                box.kill()
+        self.cluster.notice_exits()
+
+    def remove(self, services: list[str], verb: str) -> None:
+        """Removes stopped containers. Their lines stay in the journal, because earlier cuts have them."""
+        for service in services:
+            self.removals.append([time.time(), service, verb])
+            if verb == "down-volumes":
+                self.cluster.delete_volumes(service)
 
     def primaries(self) -> list[str]:
         return [member for member in self.options.members if self.view.is_primary(member)]

@@ -100,7 +100,7 @@ class Variations(unittest.TestCase):
             folder = Path(name)
             chaos.save_logs([], stack, 1, folder)
             (folder / "files").mkdir()
-            self.assertEqual([(view.kind, view.logs.files) for view in scoring.screens(folder, asdict(stack), stack.order, "cut")],
+            self.assertEqual([(view.kind, view.logs.files) for view in scoring.screens(folder, {"stack": asdict(stack)}, stack.order, "cut")],
                              [("indirect", None), ("whole", folder / "files")])
 
 
