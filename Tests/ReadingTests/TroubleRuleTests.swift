@@ -11,7 +11,7 @@ struct TroubleRuleTests {
 
   @Test(
     "Every message of trouble has a step of its own, or is marked harmless",
-    arguments: ["patroni", "postgresql", "etcd", "haproxy", "pgbouncer"]
+    arguments: ["patroni", "postgresql", "etcd", "consul", "haproxy", "pgbouncer"]
   )
   func noTroubleLacksItsStep(program: String) throws {
     let rules = catalogue.troubles.map(\.rule)
@@ -28,7 +28,8 @@ struct TroubleRuleTests {
           }
         }
     }
-    #expect(troubles.count > 20)
+    // Consul's parser has one message for all warnings and errors.
+    #expect(troubles.count > (program == "consul" ? 0 : 20))
     #expect(troubles.filter { !named.numbers(of: $0).contains { rules[Int($0)].signs.isEmpty } }.map(\.name) == [])
   }
 
