@@ -31,6 +31,7 @@ extension Container {
     func program(in words: [String]) -> String? { words.last { Launch.Program(rawValue: $0) != nil } }
     if isMember || isNamed || image.contains("spilo") && program(in: service) == nil { return ["patroni"] }
     if let named = program(in: service) { return [named] }
+    if (service + image).contains("consul") { return ["consul"] }
     if possible.count == 1 || !possible.isEmpty && !possible.contains("patroni") { return possible }
     return program(in: image).flatMap { name in
       arguments.isEmpty || arguments.contains { $0.contains(name) } ? [name] : nil

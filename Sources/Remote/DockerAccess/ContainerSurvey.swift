@@ -34,7 +34,7 @@ struct ContainerSurvey {
     let signs =
       [container["Image"], container.facts.service] + container.mounts.keys
       + container.variables.map { String($0.prefix { $0 != "=" }) }
-    let words = Launch.Program.allCases.map(\.rawValue) + ["spilo", "postgres", "pg"]
+    let words = Launch.Program.allCases.map(\.rawValue) + ["spilo", "postgres", "pg", "consul"]
     guard !named.isEmpty || signs.contains(where: { sign in words.contains { sign.lowercased().contains($0) } }) else {
       return
     }

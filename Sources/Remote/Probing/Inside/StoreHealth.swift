@@ -33,6 +33,9 @@ struct StoreHealth {
       let ports = Dictionary(grouping: heard[node, default: []].filter(\.counts).map(\.answer)) { $0.place?.port ?? 0 }
       for own in ports.isEmpty ? [[]] : ports.sorted(by: { $0.key < $1.key }).map(\.value) { add(program, own) }
     }
+    // Consul is not asked, but Docker tells whether its container runs.
+    let halted = sites.filter { $0.container?.programs == ["consul"] && $0.container?.state != "running" }
+    answers += halted.map { AskedStore($0.program("consul"), .unknown) }
   }
 
   private mutating func add(_ program: AskedProgram, _ heard: [MemberReply.Answer]) {
