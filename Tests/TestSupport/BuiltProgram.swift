@@ -13,6 +13,8 @@ public struct BuiltProgram: Sendable {
   public enum Input: Sendable {
     case nothing
     case text(String)
+    /// A text that fits into a pipe's buffer.
+    case pipe(String)
     case file(String)
   }
 
@@ -64,6 +66,11 @@ public struct BuiltProgram: Sendable {
     switch input {
     case .nothing: process.standardInput = FileHandle.nullDevice
     case .file(let path): process.standardInput = try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
+    case .pipe(let text):
+      let pipe = Pipe()
+      try pipe.fileHandleForWriting.write(contentsOf: Data(text.utf8))
+      try pipe.fileHandleForWriting.close()
+      process.standardInput = pipe.fileHandleForReading
     case .text(let text):
       let file = scratch.appendingPathComponent("input")
       try Data(text.utf8).write(to: file)

@@ -72,6 +72,11 @@ struct AnalysisRun {
     }
     let zones = Self.complaints(about: reading, sources: found.sources)
     for complaint in found.complaints + zones { Complaint.write(complaint) }
+    if readable == ["-"], System.isPipe("/dev/stdin"), options.until == nil, answers.isEmpty,
+      let warning = Self.warning(aboutAgeOf: found.report.input.lastAt, now: System.now)
+    {
+      Complaint.write(warning)
+    }
     self.isIncomplete = isIncomplete || found.isPartlyUnread
     self.result = found
   }
@@ -167,6 +172,15 @@ struct AnalysisRun {
       Complaint.write("\(path): \(error.reason). \(command ?? "\(help.capitalised).")")
       return false
     }
+  }
+
+  /// If everything was killed, the log just ends. An older log is a saved one, whose age its reader knows.
+  static func warning(aboutAgeOf lastLine: Instant?, now: Instant) -> String? {
+    guard let lastLine, lastLine.hasDay, case let age = now.seconds(since: lastLine),
+      (3 * PatroniDefaults.loopWait..<86_400).contains(age)
+    else { return nil }
+    return "The last line is \(durationText(age.rounded())) old, and the report tells the state at that time. "
+      + "Patroni logs every few seconds: if this log is current, its members are stopped or frozen."
   }
 
   /// Warnings about time zones for sources that do not exist, which are most likely typing errors.
