@@ -79,20 +79,20 @@ import Testing
     #expect(log.misplaced(result).isEmpty)
   }
 
-  @Test func changesOfLeaderBoundTheOffset() throws {
+  /// Each file has one interruption, and the two lie 20 s apart; they need not be the same one.
+  @Test func equalCountsOfEventsMoveNoClock() {
     var log = LogWriter()
-    let first = log.source("pg1", framing: .plain)
-    let second = log.source("pg2", input: 1, framing: .plain)
+    let primary = log.source("pg1", framing: .plain)
+    let standby = log.source("pg2", input: 1, framing: .plain)
     for time in stride(from: Int64(0), to: 200_000, by: 10_000) {
-      let leader = time < 100_000 ? "pg1" : "pg2"
-      log.line(first, time, fields: Fields([.name: "pg1", .leader: leader]))
-      log.line(second, time + 4000, fields: Fields([.name: "pg2", .leader: time < 96_000 ? "pg1" : "pg2"]))
+      log.line(primary, time, fields: Fields([.name: "pg1", .role: "leader"]))
+      log.line(standby, time + 3000, fields: Fields([.name: "pg2", .role: "replica"]))
     }
-    log.line(second, 95_000, event: .leaderAcquired)
-    let clock = log.chronology().clocks[1]
-    let lower = try #require(clock.lower)
-    let upper = try #require(clock.upper)
-    #expect(clock.offset == 0 && lower <= 0 && upper >= 0 && upper - lower < 13)
+    log.line(standby, 75_100, event: .replicationTerminated, role: .server)
+    log.line(primary, 95_300, event: .serverShutDown, role: .server)
+    let result = log.chronology()
+    #expect(result.clocks.allSatisfy { $0.offset ?? 0 == 0 })
+    #expect(log.misplaced(result).isEmpty)
   }
 
   @Test func theRoundThatAFrozenLeaderFinishesMovesNoClock() {
@@ -132,8 +132,8 @@ import Testing
     #expect(log.misplaced(result).isEmpty)
   }
 
-  /// The clock stands still, and one line is thousands of years ahead: this is no drift, and must not overflow.
-  @Test func aFrozenClockIsNoDrift() throws {
+  /// The clock stands still, and one line is thousands of years ahead, which must not overflow.
+  @Test func aFrozenClockLosesNoLine() throws {
     var log = log(skew: 0, lasting: 3_600_000)
     let member = log.source("pg3")
     for name in ["pg4", "pg5"] {
@@ -145,7 +145,6 @@ import Testing
     }
     let result = log.chronology()
     #expect(result.events.count == log.lines.count { $0.event != nil })
-    #expect(!result.warnings.contains { $0.contains("pg3 runs too") })
   }
 
   /// An older part of a log that follows a newer one must not move the newer part's last lines.
@@ -160,23 +159,6 @@ import Testing
       }
     }
     #expect(log.misplaced(log.chronology()).isEmpty)
-  }
-
-  /// In an hour of log, a clock gains or loses time steadily.
-  @Test(.slow, arguments: [0.0005, 0.001, -0.002], [Int64(0), 3000, -20_000])
-  func aClockDrifts(rate: Double, start: Int64) throws {
-    var log = log(skew: 0, lasting: 3_600_000)
-    let member = log.source("pg3")
-    for time in stride(from: Int64(700), to: 3_600_000, by: 2000) {
-      log.line(member, time, style: Style(skew: start + Int64(Double(time) * rate)))
-    }
-    let result = log.chronology()
-    #expect(log.misplaced(result).isEmpty)
-    let clock = result.clocks[member]
-    let end = Double(start) / 1000 + 3600 * rate
-    #expect((clock.lower ?? .infinity) <= min(Double(start) / 1000, end))
-    #expect((clock.upper ?? -.infinity) >= max(Double(start) / 1000, end))
-    #expect(result.warnings.filter { $0.contains(rate > 0 ? "pg3 runs too fast" : "pg3 runs too slow") }.count == 1)
   }
 
   @Test(arguments: [5000, -90_000])

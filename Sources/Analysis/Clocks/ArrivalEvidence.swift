@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Compares clocks by the order in which lines arrived.
@@ -14,6 +15,7 @@ struct ArrivalEvidence {
   static let overtaking: Int64 = 5000
   /// Compose prints a container's past in a few pieces.
   private static let openingRuns = 8
+  private static let fewestTurns = 6
 
   let table: ClockTable
   private(set) var intervals: [OffsetEvidence.Pair: [OffsetInterval]] = [:]
@@ -45,7 +47,11 @@ struct ArrivalEvidence {
       var isShuffled = false
       for (position, first) in sources.enumerated() {
         for second in sources[(position + 1)...] where busiest.contains(first) || busiest.contains(second) {
+          let mayBeSaved = !hasCollector[input] && table.sources[first].framing == .compose
           let found = compare(marksOfSource[first], marksOfSource[second])
+          // A few pieces of saved logs can confirm two clocks, but not correct one.
+          let areClocksConfirmed = found.allSatisfy { $0.lower <= 0 && 0 <= $0.upper }
+          if mayBeSaved, !areClocksConfirmed, !Self.takeTurns(marksOfSource[first], marksOfSource[second]) { continue }
           let foundModes = OffsetMode.modes(of: found, atMost: 2)
           intervals[OffsetEvidence.Pair(first: first, second: second)] = found
           modes[OffsetEvidence.Pair(first: first, second: second)] = foundModes.first
@@ -59,6 +65,17 @@ struct ArrivalEvidence {
       let isConvincing = isShuffled ? false : agreement.isConvincing(percent: isOneHost ? 90 : 70)
       isOrdered.append(sources.count < 2 || isConvincing ?? !runsBack(range) { $0.ownTime ?? $0.outerTime })
     }
+  }
+
+  /// Whether two sources alternate so often that their lines are more than a few pieces of saved logs.
+  private static func takeTurns(_ first: [Int], _ second: [Int]) -> Bool {
+    var (next, other) = (first[...], second[...])
+    for _ in 0...fewestTurns {
+      guard let mark = other.first else { return false }
+      next = next[next.partitioningIndex { $0 > mark }...]
+      swap(&next, &other)
+    }
+    return true
   }
 
   /// Whether two logs end together by their own clocks, but not with the offset that their order suggests.

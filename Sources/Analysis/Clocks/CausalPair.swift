@@ -55,14 +55,6 @@ struct CausalPairs {
     kinds.count == 1 ? marksOfKind[kinds[0].number] : kinds.flatMap { marksOfKind[$0.number] }.sorted()
   }
 
-  func bySource(_ marks: [Int]) -> [Int: [Int]] {
-    var found: [Int: [Int]] = [:]
-    for run in marks.runs(where: { source($0) == source($1) }) {
-      found[source(marks[run.lowerBound]), default: []] += marks[run]
-    }
-    return found
-  }
-
   /// The event of a mark that has one.
   func event(_ mark: Int) -> Event { events[table.marks[mark].event ?? 0] }
 

@@ -20,11 +20,15 @@ public func chronology(
   let strays = StrayTimes(in: raw)
   raw.forgetTimes(of: strays.marks)
   let sameInstants = CausalPairs(events: events, table: raw).sameInstants()
+  // Refused writes are paired by their number, which can show a zone or a date but measures no offset.
+  let connections = sameInstants.filter { pair in
+    raw.marks[pair.earlier].event.map { events[$0].kind } == .proxyConnected
+  }
 
   var resolver = TimeResolver(table: consume raw, events: events, sameInstants: sameInstants, options: options)
   resolver.resolve()
   func look(at table: ClockTable) -> OffsetEvidence {
-    OffsetEvidence(table: table, causes: sameInstants + CausalPairs(events: events, table: table).orderings())
+    OffsetEvidence(table: table, causes: connections + CausalPairs(events: events, table: table).orderings())
   }
   var evidence = look(at: resolver.table)
   var offsets = OffsetSolver(evidence: evidence).solve()

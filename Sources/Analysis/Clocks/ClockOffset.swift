@@ -12,14 +12,8 @@ struct ClockOffset {
     /// Whether the offset is certain and large enough to correct times.
     var isSignificant: Bool
     var observations: Int
-    /// Nil if the clock runs at the same speed as the others.
-    var drift: ClockDrift?
 
-    /// The correction in the middle of the segment.
     var correction: Int64 { isSignificant ? estimate : 0 }
-
-    /// The offset when the clock shows this time.
-    func estimate(at time: Int64) -> Int64 { estimate + (drift?.gain(at: time) ?? 0) }
   }
 
   var isReference = false
@@ -43,16 +37,15 @@ extension ClockOffset.Segment {
   ///
   /// Some late or queued lines must not look like a slow clock: an offset counts if it is larger than its uncertainty,
   /// at least half a second, and confirmed by several lines.
-  init(firstMark: Int, mode: OffsetMode, observations: Int, drift: ClockDrift? = nil) {
+  init(firstMark: Int, mode: OffsetMode, observations: Int) {
     self.firstMark = firstMark
     self.observations = observations
-    self.drift = drift
     let excludesZero = mode.lower > 0 || mode.upper < 0
     // If the uncertainty is more than a minute, use the smallest possible offset.
-    let isVague = mode.upper - mode.lower > 60_000 && drift == nil
+    let isVague = mode.upper - mode.lower > 60_000
     estimate = isVague ? min(max(0, mode.lower), mode.upper) : mode.estimate
     let isAttested = mode.depth >= 10 || mode.depth >= 3 && estimate.magnitude >= 2500
-    isSignificant = (excludesZero && estimate.magnitude >= 500 || drift != nil) && isAttested
+    isSignificant = excludesZero && estimate.magnitude >= 500 && isAttested
     lower = isSignificant ? mode.lower : min(0, mode.lower)
     upper = isSignificant ? mode.upper : max(0, mode.upper)
   }
@@ -64,44 +57,11 @@ extension ClockOffset {
   /// The fewest observations between two steps.
   static let smallestSegment = 8
 
-  /// Splits the log where the clock was set, or finds a drift that explains the observations better.
-  static func segments(of intervals: [OffsetInterval], time: (Int) -> Int64?) -> [Segment] {
+  /// Splits the log where the clock was set.
+  static func segments(of intervals: [OffsetInterval]) -> [Segment] {
     let isInOrder = intervals.indices.dropFirst().allSatisfy { intervals[$0 - 1].mark < intervals[$0].mark }
     let sorted =
       isInOrder ? intervals : intervals.sorted { ($0.mark, $0.lower, $0.upper) < ($1.mark, $1.lower, $1.upper) }
-    let steps = steps(in: sorted)
-    let unexplained = unexplained(sorted, by: steps, time: time)
-    // If the clock was not set and few lines contradict its offset, there is no drift.
-    guard steps.count > 1 || unexplained * 10 > sorted.count,
-      let drifting = drifting(sorted, time: time)
-    else { return steps }
-    let rest = self.unexplained(sorted, by: [drifting], time: time)
-    let isBetter = steps.count > 2 ? rest <= unexplained : rest * 2 < unexplained
-    return isBetter && rest * 5 <= sorted.count ? [drifting] : steps
-  }
-
-  /// How many observations contradict the offsets.
-  private static func unexplained(_ intervals: [OffsetInterval], by segments: [Segment], time: (Int) -> Int64?) -> Int {
-    guard !segments.isEmpty else { return intervals.count }
-    return intervals.count { interval in
-      let index = segments.lastIndex { $0.firstMark <= interval.mark } ?? 0
-      var estimate = segments[index].estimate
-      if let drift = segments[index].drift, let time = time(interval.mark) { estimate += drift.gain(at: time) }
-      return !interval.contains(estimate, slack: OffsetMode.slack)
-    }
-  }
-
-  /// Explains all observations by one drifting clock.
-  private static func drifting(_ sorted: [OffsetInterval], time: (Int) -> Int64?) -> Segment? {
-    guard let first = sorted.first?.mark, let drift = ClockDrift(sorted, time: time) else { return nil }
-    let steady = sorted.map { interval in
-      time(interval.mark).map { drift.removed(from: interval, at: $0) } ?? interval
-    }
-    return OffsetMode(steady).map { Segment(firstMark: first, mode: $0, observations: sorted.count, drift: drift) }
-  }
-
-  /// Explains the observations by a clock that was set now and then.
-  private static func steps(in sorted: [OffsetInterval]) -> [Segment] {
     let modes = OffsetMode.modes(of: sorted)
     guard let first = modes.first, let start = sorted.first?.mark else { return [] }
     let whole = [Segment(firstMark: start, mode: first, observations: sorted.count)]

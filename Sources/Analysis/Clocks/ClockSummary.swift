@@ -18,10 +18,8 @@ struct ClockSummary {
         (clock.offset, clock.lower, clock.upper, clock.offsetFrom) = (0, 0, 0, .reference)
       } else if let main = offsets[source].main {
         clock.offset = Double(main.correction) / 1000
-        // The bounds are for the whole log, including the drift.
-        let gain = main.drift?.largestGain ?? 0
-        clock.lower = Self.seconds(main.lower - gain)
-        clock.upper = Self.seconds(main.upper + gain)
+        clock.lower = Self.seconds(main.lower)
+        clock.upper = Self.seconds(main.upper)
         clock.offsetFrom = .inferred
       }
       return clock
@@ -136,10 +134,7 @@ struct ClockSummary {
   }
 
   private static func fault(of clock: ClockOffset.Segment) -> String {
-    if let drift = clock.drift {
-      return "runs too \(drift.rate > 0 ? "fast" : "slow") (by \(text(drift.largestGain * 2)) s in this log)"
-    }
-    return "is \(text(clock.estimate)) s \(clock.estimate > 0 ? "ahead of" : "behind") the others"
+    "is \(text(clock.estimate)) s \(clock.estimate > 0 ? "ahead of" : "behind") the others"
   }
 
   /// The absolute value in seconds, with one decimal.

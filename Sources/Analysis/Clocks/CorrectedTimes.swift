@@ -51,7 +51,7 @@ struct CorrectedTimes {
     guard isCorrected[clock], let segment = offsets[clock].segment(at: mark), segment.isSignificant else {
       return Time(at: time, earliest: time, latest: time + width)
     }
-    let at = time - segment.estimate(at: time)
+    let at = time - segment.estimate
     // If one bound is unknown, it adds no uncertainty.
     let before = segment.upper < OffsetInterval.unbounded / 2 ? segment.upper - segment.estimate : 0
     let after = segment.lower > -OffsetInterval.unbounded / 2 ? segment.estimate - segment.lower : 0

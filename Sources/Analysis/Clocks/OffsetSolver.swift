@@ -43,8 +43,6 @@ struct OffsetSolver {
     return offsets
   }
 
-  private func printedTime(of mark: Int) -> Int64? { evidence.table.marks[mark].time }
-
   /// Calculates the offsets of clocks that can only be compared with other wrong clocks.
   private func follow(_ group: [Int], _ offsets: inout [ClockOffset]) {
     var isGrowing = true
@@ -52,12 +50,12 @@ struct OffsetSolver {
       isGrowing = false
       for clock in group where !offsets[clock].isReference && offsets[clock].segments.isEmpty {
         let intervals = evidence.links[clock].flatMap { link -> [OffsetInterval] in
-          guard let known = offsets[link.other].segments.only, known.drift == nil else { return [] }
+          guard let known = offsets[link.other].segments.only else { return [] }
           let found = evidence.intervals(of: clock, against: link.other)
           return found.map { $0.shifted(from: known.lower, to: known.upper) }
         }
         guard !intervals.isEmpty else { continue }
-        offsets[clock].segments = ClockOffset.segments(of: intervals, time: printedTime(of:))
+        offsets[clock].segments = ClockOffset.segments(of: intervals)
         isGrowing = isGrowing || !offsets[clock].segments.isEmpty
       }
     }
@@ -144,7 +142,7 @@ extension OffsetSolver {
     let reference: Int
     let trusted: Set<Int>
     var segments: [Int: [ClockOffset.Segment]] = [:]
-    /// The steps and drifts that it assumes or leaves unexplained.
+    /// The steps that it assumes or leaves unexplained.
     var changes = 0
 
     func isSteady(_ clock: Int) -> Bool { segments[clock, default: []].changes == 0 }
@@ -184,7 +182,7 @@ extension OffsetSolver {
     let observations = TrustedObservations(evidence: evidence, trusted: trusted, reference: reference)
     var result = Explanation(distrusted: distrusted, reference: reference, trusted: trusted)
     for clock in group where clock != reference {
-      let segments = ClockOffset.segments(of: observations.intervals(of: clock), time: printedTime(of:))
+      let segments = ClockOffset.segments(of: observations.intervals(of: clock))
       result.segments[clock] = segments
       result.changes += segments.changes
     }
@@ -201,11 +199,11 @@ extension OffsetSolver {
     let estimate = clock < other ? usual.estimate : -usual.estimate
     // Counting spares nearly all logs the search.
     return intervals.count { !$0.contains(estimate, slack: OffsetMode.slack) } >= ClockOffset.smallestSegment
-      && ClockOffset.segments(of: intervals, time: printedTime(of:)).changes > 0
+      && ClockOffset.segments(of: intervals).changes > 0
   }
 }
 
 extension [ClockOffset.Segment] {
-  /// How often the clock was set; a drift counts as once.
-  fileprivate var changes: Int { first?.drift != nil ? 1 : Swift.max(0, count - 1) }
+  /// How often the clock was set.
+  fileprivate var changes: Int { Swift.max(0, count - 1) }
 }

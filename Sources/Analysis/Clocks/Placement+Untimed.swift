@@ -9,12 +9,18 @@ extension Placement {
   mutating func placeUntimed() {
     let untimed = times.indices.filter { times[$0] == nil }
     guard !untimed.isEmpty else { return }
-    let whole = markUnplaced(among: untimed)
-    defer { for index in unplaced { times[index] = whole } }
+    let bounds = boundsOfUnplaced(among: untimed)
+    unplaced = Set(bounds.keys)
+    defer { for (index, time) in bounds { times[index] = time } }
     let ofInput = Neighbours(of: table, bySource: { _ in false }, isKnown: { times[$0] != nil })
     let ofSource = Neighbours(of: table, bySource: { _ in true }, isKnown: { times[$0] != nil })
+    let logEnd = times.lazy.compactMap { $0?.at }.max() ?? 0
     for index in untimed where ofInput.before(index) != nil || ofInput.after(index) != nil {
       times[index] = time(of: index, ofSource, ofInput)
+      // Compose reports an exit at once, but a quiet stream has no later line to bound it.
+      if event(at: index)?.kind == .runtimeExited, ofInput.after(index) == nil, let time = times[index] {
+        times[index] = Time(at: time.at, earliest: time.earliest, latest: max(time.latest, logEnd))
+      }
     }
     placeTablesAfterLinesAbove(untimed)
     let open = table.inputs.indices.filter { input in table.inputs[input].contains { times[$0] == nil } }
@@ -60,28 +66,36 @@ extension Placement {
 
   private func event(at mark: Int) -> Event? { table.marks[mark].event.map { events[$0] } }
 
-  /// Finds the lines of proxies and clients whose place among other sources' lines says nothing; returns their range.
-  private mutating func markUnplaced(among untimed: [Int]) -> Time? {
+  /// The lines of proxies and clients whose place among other sources' lines says nothing, each with its bounds.
+  private func boundsOfUnplaced(among untimed: [Int]) -> [Int: Time] {
     let lines = untimed.filter { index in
       table.marks[index].event.map { events[$0].role == .proxy || events[$0].kind.isOfClient } ?? false
     }
-    guard !lines.isEmpty else { return nil }
-    let ofCluster = zip(times, table.marks).compactMap { table.sources[$1.source].outsider == nil ? $0?.at : nil }
-    guard let (first, last) = ofCluster.minAndMax() else { return nil }
+    guard !lines.isEmpty else { return [:] }
+    let ofCluster = zip(times, table.marks).map { table.sources[$1.source].outsider == nil ? $0?.at : nil }
+    guard let (first, last) = ofCluster.compacted().minAndMax() else { return [:] }
     var isTimed = [Bool](repeating: false, count: table.sources.count)
     // Sessions may be too rare to date the checks between them.
     for index in times.indices where times[index] != nil && !isTimed[table.marks[index].source] {
       isTimed[table.marks[index].source] = event(at: index)?.kind != .proxySessionEnded
     }
-    var isSorted: [Int: Bool] = [:]
+    var orders: [Int: (isWhole: Bool, live: LiveTail?)] = [:]
+    var bounds: [Int: Time] = [:]
     for (source, own) in Dictionary(grouping: lines, by: { table.marks[$0].source }) where !isTimed[source] {
       let input = table.inputOfSource[source]
-      let isInOrder = isSorted[input] ?? (isOrdered[input] && runsForward(table.inputs[input]))
-      isSorted[input] = isInOrder
+      let range = table.inputs[input]
+      let order =
+        orders[input] ?? (isOrdered[input] && runsForward(range), LiveTail(in: range, of: table, times: ofCluster))
+      orders[input] = order
+      if let live = order.live {
+        for index in own where index < live.mark { bounds[index] = Time(at: live.at, earliest: first, latest: live.at) }
+        continue
+      }
       let takesTurns = (own[0]...own[own.count - 1]).contains { times[$0] != nil }
-      if !isInOrder || !takesTurns && own.count > 2 { unplaced.formUnion(own) }
+      guard !order.isWhole || !takesTurns && own.count > 2 else { continue }
+      for index in own { bounds[index] = Time(at: last, earliest: first, latest: last) }
     }
-    return Time(at: last, earliest: first, latest: last)
+    return bounds
   }
 
   /// Whether an input has times, and hardly any of them is older than the line before it.

@@ -50,7 +50,7 @@ extension TimeResolver {
     let first = readings[start]
     let zoned = groups.filter { $0.printsZone && $0.origin != nil }
     let adjacent = zoned.filter { $0.source == group.source }.flatMap { other in
-      let earlier = other.marks.before(first.mark)
+      let earlier = other.marks[..<other.marks.partitioningIndex { $0 >= first.mark }]
       return earlier.suffix(1) + other.marks[earlier.count...].prefix(1)
     }
     let witnesses = (adjacent.isEmpty ? zoned.flatMap(\.marks) : Array(adjacent)).compactMap { table.marks[$0].time }

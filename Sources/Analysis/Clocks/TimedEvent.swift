@@ -8,7 +8,7 @@ public struct TimedEvent: Hashable, Sendable {
   /// The true time is between `earliest` and `latest`.
   public var earliest: Instant
   public var latest: Instant
-  /// False if only its order within its source is known; it then stands at the end of the log.
+  /// False if only its order within its source is known; it then stands at its latest time.
   public var isPlaced = true
 
   /// In seconds.
