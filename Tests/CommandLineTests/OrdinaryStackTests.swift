@@ -25,7 +25,8 @@ struct OrdinaryStackTests {
   @Test func timesAreAskedForWhereTheyWouldHelp() throws {
     let report = try Stack.report()
     #expect(report.input.warnings.count { $0.contains("--timestamps") } == 1)
-    #expect(report.incidents.first?.findings.contains { $0.code == .noServerAvailable } == true)
+    let undated = (report.timelineOutsideIncidents ?? []).filter { !$0.at.isDated }
+    #expect(undated.contains { $0.summary.contains("DOWN") })
   }
 
   @Test func theLastLineWithoutATimeIsTheStateAtTheEnd() throws {

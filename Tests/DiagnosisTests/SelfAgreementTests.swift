@@ -44,6 +44,19 @@ struct SelfAgreementTests {
     #expect(shortened.contradictions.contains("writes work again without a primary"))
   }
 
+  @Test("A stop that a later line refutes is noticed, and so is a phase beyond its end") func stopCanaries() throws {
+    let scenario = try #require(Scenario.all.first { $0.title.hasPrefix("An earlier incident ends at the stop") })
+    let report = try scenario.report()
+    #expect(report.contradictions == [])
+    var stopped = report
+    for index in stopped.cluster.members.indices { stopped.cluster.members[index].stateAtEnd = .stopped }
+    #expect(stopped.contradictions.contains("n3 is told as stopped, but has started since"))
+    var endless = report
+    for index in endless.incidents[0].phases.indices { endless.incidents[0].phases[index].to = nil }
+    #expect(endless.contradictions.contains("redundancy_lost lasts beyond the stop of everything"))
+    #expect(endless.contradictions.contains("promotion lasts beyond the line that ends it"))
+  }
+
   private func expectAgreement(in logs: [SavedLog]) throws {
     for log in logs {
       let contradictions = try log.result().report.contradictions
@@ -55,7 +68,7 @@ struct SelfAgreementTests {
 extension Report {
   var contradictions: [String] {
     harmBesideAllClear + repairsOfWellMembers + untoldLandmarks + untoldOutages + writesInBreaks + differencesOfFormats
-      + missingCopies
+      + missingCopies + stoppedButHeard + phasesBeyondTheirEnd
   }
 
   private static let replacements: [RemedyCode] = [
@@ -137,6 +150,42 @@ extension Report {
       }
       return incident.impact.writeOutages.filter { $0.observedBy == .client && $0.maximum != nil }.compactMap(\.to)
         .filter { $0 > stop.at + 2 && $0 < elected - 2 }.map { _ in "writes work again without a primary" }
+    }
+  }
+
+  private var datedRows: [TimelineEntry] {
+    (incidents.flatMap(\.timeline) + (timelineOutsideIncidents ?? [])).filter { $0.evidence.at != nil }
+      .sorted { $0.at < $1.at }
+  }
+
+  /// The last row about the life of a stopped member's server is not one in which it works.
+  private var stoppedButHeard: [String] {
+    let work: [EventKind] = [.serverReady, .serverReadyReadOnly, .replicationStreaming]
+    let rows = datedRows
+    let isPresumed = incidents.last?.title.hasPrefix("Whole cluster probably") == true
+    return cluster.members.filter { $0.stateAtEnd == .stopped && !isPresumed }.compactMap { member in
+      let own = rows.filter { $0.member == member.name }
+      guard own.contains(where: { $0.kind == EventKind.serverShutDown.rawValue }), let last = own.last,
+        work.map(\.rawValue).contains(last.kind)
+      else { return nil }
+      return "\(member.name) is told as stopped, but has started since"
+    }
+  }
+
+  private var phasesBeyondTheirEnd: [String] {
+    let boundaries = incidents.filter { $0.title.hasPrefix("Whole cluster") }.map(\.startedAt)
+    let promotions = datedRows.filter { $0.kind == EventKind.serverReady.rawValue }
+    return incidents.flatMap { incident in
+      incident.phases.compactMap { phase -> String? in
+        func outlasts(_ instant: Instant?) -> Bool { instant.map { phase.to ?? $0 + 60 > $0 + 15 } ?? false }
+        let ready = promotions.first { $0.member == phase.member && $0.at > phase.from }
+        if phase.name == .promotion, incident.interimLeaders == nil, outlasts(ready?.at) {
+          return "promotion lasts beyond the line that ends it"
+        }
+        // A member that is still missing keeps its incident open.
+        let boundary = incident.status == .resolved ? boundaries.first { $0 > incident.startedAt } : nil
+        return outlasts(boundary) ? "\(phase.name.rawValue) lasts beyond the stop of everything" : nil
+      }
     }
   }
 

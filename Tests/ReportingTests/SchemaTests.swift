@@ -7,8 +7,17 @@ import Testing
 
 @Suite("The schema of the report")
 struct SchemaTests {
+  /// The sample with the key that only a log with undated landmarks has.
+  private var complete: Report {
+    var report = Report.failover
+    var undated = report.incidents[0]
+    undated.startedAt = .undated
+    report.incidents.insert(undated, at: 0)
+    return report
+  }
+
   @Test func hasExactlyTheKeysThatTheEncoderWrites() throws {
-    let value = try JSONValue(encoding: Report.failover)
+    let value = try JSONValue(encoding: complete)
     var walk = SchemaWalk(root: ReportSchema.value)
     walk.visit(value, ReportSchema.value, path: "report")
     #expect(walk.problems.isEmpty, "\(walk.problems.joined(separator: "; "))")
@@ -23,9 +32,9 @@ struct SchemaTests {
   }
 
   @Test func findsAStrangeKeyAndAWrongWord() throws {
-    let text = try json(Report.failover)
+    let text = try json(complete)
       .replacing("\"verdict\": {", with: "\"verdict\": {\n    \"extra\": 1,")
-      .replacing("\"kind\": \"failover\"", with: "\"kind\": \"fail_over\"")
+      .replacing("\"kind\": \"failover\"", with: "\"kind\": \"fail_over\"", maxReplacements: 1)
     let value = try #require(JSONValue(parsing: text.utf8))
     var walk = SchemaWalk(root: ReportSchema.value)
     walk.visit(value, ReportSchema.value, path: "report")
@@ -36,7 +45,7 @@ struct SchemaTests {
     let folder = FileManager.default.temporaryDirectory.appendingPathComponent("failscope-\(UUID().uuidString)")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     defer { try? FileManager.default.removeItem(at: folder) }
-    let files = ["schema": ReportSchema.text, "report": try json(Report.failover), "quiet": try json(Report.quiet)]
+    let files = ["schema": ReportSchema.text, "report": try json(complete), "quiet": try json(Report.quiet)]
     for (name, text) in files { try Data(text.utf8).write(to: folder.appendingPathComponent(name + ".json")) }
     let script = """
       import json, sys

@@ -32,11 +32,22 @@ struct DraftReport {
       let others = report.incidents.filter { !ids.contains($0.id) }
       report.incidents = (others + risks).sorted { $0.startedAt < $1.startedAt }
     }
+    if isLast { addUndated(to: &report) }
     if let since { report.incidents.removeAll { $0.status == .resolved && ($0.endedAt ?? since) < since } }
     // The lines that are missing may not be harmless.
     if whyIncomplete != nil { report.findings.removeAll { $0.code == .harmlessMessage } }
     settings.addFindings(to: &report)
     return report
+  }
+
+  /// Lines without a time stand at the end of the log, but may tell of any of its stretches.
+  private func addUndated(to report: inout Report) {
+    let isWhole = since == nil && log.observations.firstAt.isDated
+    let incident = isWhole ? log.undatedIncident(besides: report.incidents, in: report.cluster.name) : nil
+    if let incident { report.incidents.insert(incident, at: 0) }
+    let told = Set(incident?.timeline ?? [])
+    let rows = log.undatedRows.filter { !told.contains($0) }
+    if !rows.isEmpty { report.timelineOutsideIncidents = (report.timelineOutsideIncidents ?? []) + rows }
   }
 
   /// Adds the advice that can wait: for each incident, and for findings that neither those nor the coverage answer.

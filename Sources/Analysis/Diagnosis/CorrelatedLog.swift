@@ -8,6 +8,8 @@ public struct CorrelatedLog: Sendable {
   public let facts: [IncidentFacts]
   public let incidents: [Incident]
   package let rowsOutsideIncidents: [TimelineEntry]
+  /// The rows of lines that have no time, in the order of each source.
+  package let undatedRows: [TimelineEntry]
   private let analysts: [IncidentAnalyst]
   public let cluster: Cluster
   public let findings: [Finding]
@@ -38,6 +40,7 @@ public struct CorrelatedLog: Sendable {
     (writes, facts) = stages.episodes(with: landmarks)
     let story = StoryTeller(observations, landmarks: landmarks, ranges: facts.map(\.window))
     rowsOutsideIncidents = story.rows(outside: facts.map(\.window))
+    undatedRows = story.undatedRows
     settings = SettingsReader(observations: observations, incidents: facts).settings()
     let end = stages.endState(with: writes)
     let lost = LostMembers(observations, incidents: facts, earlier: options.earlier, goesOn: options.goesOn)
@@ -83,6 +86,6 @@ extension CorrelatedLog {
       return outages.isEmpty ? incident.newPrimary != nil : outages.contains { $0.observedBy != .client }
     }
     return isVague || observations.untimedClientFailure != nil || observations.lostEntrance != nil
-      || incidents.isEmpty && observations.untimedRouteLoss != nil
+      || undatedIncident(besides: incidents, in: nil) != nil
   }
 }

@@ -28,19 +28,25 @@ extension Observations {
       ),
     ]
     let ofDCS = store.members.tracks.map { Lane(.dcsMember, of: $0, $1.flatMap { spans(of: $0, named: \.rawValue) }) }
-    return ClusterTimeline(name: name, lanes: ofCluster + ofDCS + directory.members.flatMap(lanes))
+    return ClusterTimeline(
+      name: name,
+      lanes: ofCluster + ofDCS + directory.members.flatMap { lanes(of: $0, doWritesWork: writes.atEnd == .work) }
+    )
   }
 
-  private func lanes(of member: String) -> [Lane] {
+  private func lanes(of member: String, doWritesWork: Bool) -> [Lane] {
     let server = Lane(.server, of: member, spans(of: servers[member]?.track, but: .unknown, named: \.name))
     let agent = Lane(.agent, of: member, spans(of: agents[member]?.track, named: \.rawValue))
     let streams = spans(of: replication[member]?.track, but: .idle, named: \.rawValue)
     let commits = spans(of: synchrony[member], but: .off, named: \.rawValue)
     let cuts = store.unreachable(for: member, in: .always).flatMap { spans("unreachable", in: $0.window, by: [$0.by]) }
     let end = MemberAtEnd(member, in: self)
+    // A killed server logs nothing, so that it runs on is presumed only while writes work and its agent is heard.
+    let isWatched = doWritesWork && silence(of: member) == nil && end.contact == nil
+    let lastServer = end.server.flatMap { $0.state == .down || $0.basis == .shown || isWatched ? $0 : nil }
     // A program that dies does not say that its trouble, or its work, has ended.
     return [
-      ending(server, in: end.server), ending(agent, in: end.agent), ending(Lane(.start, of: member, []), in: end.start),
+      ending(server, in: lastServer), ending(agent, in: end.agent), ending(Lane(.start, of: member, []), in: end.start),
       ending(
         Lane(.replication, of: member, parts(of: streams, while: server, is: ServerState.recovery.name)),
         in: end.replication

@@ -14,6 +14,7 @@ public final class Observations: Sendable {
   let occurrences: Occurrences
   /// The lines that change no state; their positions are not comparable with those of `occurrences`.
   let remarks: [Occurrence]
+  let undated: UndatedLines
   /// Empty unless files were given that may be this cluster's.
   public let configuration: ConfiguredCluster
   public let timing: Timing
@@ -37,6 +38,8 @@ public final class Observations: Sendable {
   /// In time order.
   let poolerPauses: [PoolerPause]
   public let store: StoreHistory
+  /// In time order.
+  package let stackStops: [StackStop]
   public let firstAt: Instant
   public let lastAt: Instant
   /// Until the cluster first works, if the log begins with its start.
@@ -45,6 +48,8 @@ public final class Observations: Sendable {
   let firstRoles: [ComponentRole?]
   /// Of each container or unit, since only that one can be still open.
   let lastExits: [Occurrence]
+  /// For each proxy or client, the arrival of its last line without a time stamp that does not tell of its end.
+  let lastUnstampedArrivals: [SourceID: Int]
   /// By member, the times at which others have read its name in the leader lock.
   let lockReadings: [String: [Instant]]
   /// Where the members run, as given or as the log shows it.
@@ -67,6 +72,7 @@ public final class Observations: Sendable {
     PoolerPause.removeRefused(from: &chronology.events)
     var events: [TimedEvent]
     (events, foreignServices) = ForeignServices.removed(from: chronology.events, sources: sources)
+    let undatedAttempts = events.filter { !$0.isPlaced && $0.event.kind.isOfClient }
     let outsiders = ClientSources(judging: &events, sources: sources, besides: foreignServices) { [chronology] own in
       var without = chronology
       without.events = own
@@ -77,12 +83,24 @@ public final class Observations: Sendable {
     configuration = directory.configuration
     self.remarks = Self.placed(remarks, sources: sources, besides: foreignServices, directory)
     TableOrder.sort(&events, directory)
-    let untimed = UntimedRoutes(taking: &events, directory: directory)
-    let occurrences = Occurrences(events, directory: directory)
+    let change = RouteChanges(in: events).place(in: &events)
+    let routes = UndatedRoutes(events, directory: directory)
+    func isPast(_ line: TimedEvent) -> Bool {
+      !line.isPlaced && line.event.role == .proxy && !routes.holdingAtEnd.contains(line.event.arrival)
+    }
+    let pastChecks = routes.source == nil ? [] : events.filter(isPast)
+    if !pastChecks.isEmpty { events.removeAll(where: isPast) }
+    let pastAttempts = undatedAttempts.filter { outsiders.clients[$0.event.source]?.use == .untimed }
     // Files without events of the cluster do not extend its log.
     let sightings = zip(chronology.sightings, contents).filter { !$1.isSilent }.map(\.0)
     let first = sightings.compactMap { $0.first }.min() ?? chronology.events.first?.at ?? Instant(milliseconds: 0)
-    lastAt = max(sightings.compactMap { $0.last }.max() ?? first, events.last(where: \.isPlaced)?.at ?? first)
+    let lastAt = max(sightings.compactMap { $0.last }.max() ?? first, events.last(where: \.isPlaced)?.at ?? first)
+    self.lastAt = lastAt
+    // Without a cluster's log, a client's lines are all that there is, and stay among the events.
+    let hasCluster = !directory.members.isEmpty || routes.source != nil
+    undated = UndatedLines(pastChecks + (hasCluster ? pastAttempts : []), listedAt: lastAt)
+    UndatedLines.moveLastWords(in: &events, to: lastAt)
+    let occurrences = Occurrences(events, directory: directory)
     self.sources = sources
     sourcesByName = Dictionary(grouping: sources.indices) { sources[$0].name }
     self.chronology = chronology
@@ -103,8 +121,9 @@ public final class Observations: Sendable {
     }
     firstRoles = roles
     lastExits = occurrences.of(.runtimeExited).lastOfEachProgram
+    lastUnstampedArrivals = lastExits.isEmpty ? [:] : Self.lastUnstampedArrivals(in: chronology.events)
     startup = Window(firstStartIn: occurrences, sources: sources)
-    proxies = ProxyHistory(occurrences, directory: directory, timing: timing, untimed: untimed)
+    proxies = ProxyHistory(occurrences, directory: directory, timing: timing, undated: routes, undatedChange: change)
     promotions = Promotion.all(in: occurrences, directory: directory)
     leadership = Leadership(
       LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing, routine),
@@ -137,6 +156,19 @@ public final class Observations: Sendable {
     poolers = PoolerHistory(occurrences, clients: clients, coverage: coverage, contents: contents, directory: directory)
     poolerPauses = PoolerPause.all(in: occurrences, sources: sources)
     store = StoreHistory(occurrences, contents: contents, sources: sources, directory: directory, timing: timing)
+    let members = directory.members.filter { [leadership] in !leadership.outsiders.contains($0) }
+    stackStops =
+      manager != .patroni
+      ? []
+      : StackStopFinder(
+        members: members,
+        occurrences: occurrences,
+        agents: agents,
+        leadership: leadership,
+        store: store,
+        timing: timing,
+        isOfCompose: own.allSatisfy(\.isOfCompose)
+      ).stops()
   }
 
   private static func placed(
@@ -148,6 +180,14 @@ public final class Observations: Sendable {
     let own = remarks.filter { !foreign.contains(sources[$0.event.source]?.name ?? "") }
     let log = OccurrenceLog(own, members: own.map { directory.member(on: $0.event) })
     return own.indices.map { Occurrence($0, in: log) }
+  }
+
+  private static func lastUnstampedArrivals(in events: [TimedEvent]) -> [SourceID: Int] {
+    let lastWords: [EventKind] = [.proxyStopping, .proxyWorkerDied, .faultOther]
+    let lines = events.lazy.map(\.event).filter { line in
+      line.stamp == nil && line.outer == nil && [.proxy, .client].contains(line.role) && !lastWords.contains(line.kind)
+    }
+    return Dictionary(lines.map { ($0.source, $0.arrival) }, uniquingKeysWith: max)
   }
 
   private static func each<Value>(_ directory: MemberDirectory, _ make: (String) -> Value) -> [String: Value] {
@@ -181,7 +221,7 @@ public final class Observations: Sendable {
   /// Which lines would give a better figure if they had times, and how to get them; nil if there are none.
   public var timesWarning: String? {
     let untimed = clients.outsiders.clients.filter { $0.value.use == .untimed }.keys.sorted()
-    let all = (untimed + [proxies.untimed.source].compactMap(\.self)).compactMap { sources[$0] }
+    let all = (untimed + [proxies.undated.source].compactMap(\.self)).compactMap { sources[$0] }
     guard !all.isEmpty, firstAt.isDated else { return nil }
     let cure = all.contains { $0.framing == .compose } ? "`docker compose logs --timestamps`" : "a log with times"
     return "The lines of \(all.prefix(4).map(\.name).list()) have no times; \(cure) gives a better figure."

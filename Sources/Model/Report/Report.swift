@@ -8,7 +8,7 @@ public struct Report: Codable, Hashable, Sendable {
   public var generator: Generator
   public var input: Input
   public var cluster: Cluster
-  /// In time order.
+  /// In time order, after those that have no time in a log with times.
   public var incidents: [Incident]
   /// The rows of the timeline that lie in no incident; nil if there are none.
   public var timelineOutsideIncidents: [TimelineEntry]?
@@ -57,6 +57,7 @@ public struct Report: Codable, Hashable, Sendable {
 
   private enum CodingKeys: String, CodingKey {
     case schema, generator, input, cluster, incidents
+    case undatedIncidents = "undated_incidents"
     case timelineOutsideIncidents = "timeline_outside_incidents"
     case findings, remediation, plan, notable, coverage
     case settingsObserved = "settings_observed"
@@ -69,7 +70,8 @@ public struct Report: Codable, Hashable, Sendable {
     generator = try values.decode(Generator.self, forKey: .generator)
     input = try values.decode(Input.self, forKey: .input)
     cluster = try values.decode(Cluster.self, forKey: .cluster)
-    incidents = try values.decode([Incident].self, forKey: .incidents)
+    let undated = try values.decodeIfPresent([Incident].self, forKey: .undatedIncidents) ?? []
+    incidents = try undated + values.decode([Incident].self, forKey: .incidents)
     findings = try values.decode([Finding].self, forKey: .findings)
     // Older stored reports do not have these keys.
     remediation = try values.decodeIfPresent([Remedy].self, forKey: .remediation) ?? []
@@ -79,6 +81,26 @@ public struct Report: Codable, Hashable, Sendable {
     coverage = try values.decode([Coverage].self, forKey: .coverage)
     settingsObserved = try values.decode([ObservedSetting].self, forKey: .settingsObserved)
     verdict = try values.decode(Verdict.self, forKey: .verdict)
+  }
+
+  public func encode(to encoder: any Encoder) throws {
+    // Scripts rely on every incident of a log with times having a start.
+    let undated = input.firstAt?.isDated == true ? incidents.prefix { !$0.startedAt.isDated } : []
+    var values = encoder.container(keyedBy: CodingKeys.self)
+    try values.encode(schema, forKey: .schema)
+    try values.encode(generator, forKey: .generator)
+    try values.encode(input, forKey: .input)
+    try values.encode(cluster, forKey: .cluster)
+    try values.encode(Array(incidents.dropFirst(undated.count)), forKey: .incidents)
+    if !undated.isEmpty { try values.encode(Array(undated), forKey: .undatedIncidents) }
+    try values.encodeIfPresent(timelineOutsideIncidents, forKey: .timelineOutsideIncidents)
+    try values.encode(findings, forKey: .findings)
+    try values.encode(remediation, forKey: .remediation)
+    try values.encodeIfPresent(plan, forKey: .plan)
+    try values.encode(notable, forKey: .notable)
+    try values.encode(coverage, forKey: .coverage)
+    try values.encode(settingsObserved, forKey: .settingsObserved)
+    try values.encode(verdict, forKey: .verdict)
   }
 }
 

@@ -39,6 +39,13 @@ extension RootCauseReader {
     let code: RootCauseCode = !isOfHosts ? .containerStopped : isLogged ? .patroniStopped : .hostLost
     let all = "All members" + (stop.evidence.last?.role == .dcs ? " and the DCS" : "")
     var cause = Hypothesis(code, component: isOfHosts ? "host" : "docker")
+    guard !stop.isPresumedStop else {
+      cause.guess = "all services were stopped"
+      cause.support(0.7, by: stop.evidence) {
+        "The DCS and the \(stop.evidence.first?.role == .pooler ? "pooler" : "proxy") were stopped, and no member has logged since."
+      }
+      return cause
+    }
     if !isLogged { cause.guess = "everything was stopped or killed at once, or lost its power" }
     cause.support(isLogged ? 0.9 : 0.7, by: stop.evidence) {
       isLogged ? "\(all) were stopped together." : "\(all) fell silent together, and started anew."

@@ -70,11 +70,11 @@ extension RootCauseReader {
       cause.support(0.5, by: [end]) { "Its log ends with its exit\(end.hasTime ? "" : ", and does not say when")." }
     }
     let outages = facts.draft.outages
-    if cause.support.isEmpty, facts.observations.hasUndatedProxyRestarts, outages.allSatisfy(\.breaks.isEmpty),
-      let client = outages.first?.client, client.firstGood != nil
-    {
+    let failures = outages.first.map { $0.client?.failures ?? $0.errors } ?? []
+    let isOver = outages.first?.window.to != nil
+    if cause.support.isEmpty, facts.observations.hasUndatedProxyRestart, outages.allSatisfy(\.breaks.isEmpty), isOver {
       cause.guess = "the proxy was down"
-      cause.support(0.4, by: [client.failures.first]) { "Its log shows a restart, and does not say when." }
+      cause.support(0.4, by: [failures.first]) { "Its log shows a restart, and does not say when." }
     }
     return cause
   }
@@ -183,7 +183,7 @@ extension RootCauseReader {
     let isOwn = facts.observations.isAloneInRefusingWrites(leader, in: facts.window)
     // A standby also refuses the writes of clients that were meant to read there.
     let failures = facts.episode(.failedWrite)
-    let isOtherError = failures == nil ? facts.draft.isShownByProxy : failures?.because(.readOnly) == nil
+    let isOtherError = failures.map { ($0.because(.readOnly)?.count ?? 0) * 2 < $0.count } ?? facts.draft.isShownByProxy
     cause.refute(0.9, if: isOtherError) { "Clients failed for another reason." }
     cause.refute(0.9, if: isOwn) { "\(leader) itself refused the writes." }
     return cause

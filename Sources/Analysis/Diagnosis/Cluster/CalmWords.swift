@@ -59,7 +59,13 @@ extension Observations {
     let promoted = promotion(after: .standbyLeader).map {
       "has been a primary since its standby cluster was promoted at \($0.at.timeOfDay)"
     }
-    let proof = leader.map { "\($0) \(promoted ?? span)" } ?? "writes work at the end of the log"
+    let founded = last(.founding).flatMap { line in
+      line.member == leader && !isStandbyCluster(at: lastAt)
+        ? "created a new, empty cluster at \(line.at.timeOfDay.prefix(8))" : nil
+    }
+    let proof =
+      leader.map { "\($0) \(promoted ?? (since == nil ? founded : nil) ?? span)" }
+      ?? "writes work at the end of the log"
     let early = directory.members.lazy.compactMap { member in
       self.earlyEnd(of: member).map { "; the log of \(member) ends at \($0.timeOfDay)" }
     }.first

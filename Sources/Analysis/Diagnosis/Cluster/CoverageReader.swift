@@ -36,10 +36,20 @@ struct CoverageReader {
       )
       if isOfMember || component.role == .client, let part = missingPart(of: summary.source) {
         coverage.lacks = part
-        coverage.command = access.wholeCommand(for: summary.source, component: component.name)
+        let isGone = part == .beginning && beginsWithStart(summary.source)
+        coverage.command = isGone ? nil : access.wholeCommand(for: summary.source, component: component.name)
       }
       return coverage
     }
+  }
+
+  /// A container that was created anew has no earlier lines that a command could fetch.
+  private func beginsWithStart(_ source: SourceID) -> Bool {
+    guard observations.sources[source]?.isOfCompose == true,
+      let member = observations.directory.member(ofSource: source),
+      let first = observations.coverage.times(of: source).first, let start = observations.agents[member]?.starts.first
+    else { return false }
+    return start.at < first + Horizon.calm
   }
 
   private func missingPart(of source: SourceID) -> MissingPart? {

@@ -54,7 +54,7 @@ struct Reservations {
   }
 
   private var unexplained: [Finding] {
-    [regainedLock, secondPromotion, pastStall, givenUpWaits, expiredLock, untimedRouteLoss].compactMap(\.self)
+    [regainedLock, secondPromotion, pastStall, givenUpWaits, expiredLock].compactMap(\.self)
   }
 
   /// Those that ask about trouble which has ended.
@@ -151,16 +151,6 @@ struct Reservations {
     }
   }
 
-  private var untimedRouteLoss: Finding? {
-    observations.untimedRouteLoss.map {
-      Finding(
-        .openQuestion,
-        by: [$0],
-        "the proxy once had no server for writes, and its lines do not say when"
-      )
-    }
-  }
-
   // MARK: - The lead
 
   private var unmanagedLeader: Finding? {
@@ -238,11 +228,19 @@ struct Reservations {
     {
       return finding(.atRisk, by: loss.by, "the DCS has lost its quorum: until it is back, no member can become leader")
     }
+    let isOnlyMember = observations.store.singleMember != nil
     let lost = observations.store.lostMembers.filter {
-      observations.store.lostMembers.count > 1 || end.seconds(since: $0.by.at) >= StoreTime.lossNoticed
+      observations.store.lostMembers.count > 1 || isOnlyMember || end.seconds(since: $0.by.at) >= StoreTime.lossNoticed
         || observations.shows(.exit, $0.by) && observations.isLockKept(after: $0.by.latest)
     }
     guard let first = lost.first else { return nil }
+    if isOnlyMember, !observations.hasStoreMajority {
+      return finding(
+        .atRisk,
+        by: first.by,
+        "\(first.name), the only member of the DCS, is missing: nobody can lead without it"
+      )
+    }
     let clause =
       lost.count > 1 && !observations.hasStoreMajority
       ? "\(listText(lost.map(\.name))), members of the DCS, are missing: without a majority of them, nobody can lead"

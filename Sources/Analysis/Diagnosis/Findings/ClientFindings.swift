@@ -105,14 +105,11 @@ extension FindingDetectors {
   }
 
   var noServerAvailable: Finding? {
-    let (first, untimed) = (facts.draft.all(.routing).first, facts.observations.untimedRouteLoss(endedIn: facts.window))
-    guard first != nil || untimed != nil else { return nil }
+    guard let first = facts.draft.all(.routing).first else { return nil }
     let severity: Severity = facts.kind == .switchover ? .warning : .critical
-    var finding = facts.finding(.noServerAvailable, severity, by: first?.evidence ?? []) {
-      "The proxy had no server for writes\(first?.window.lengthText ?? " for a while")."
+    return facts.finding(.noServerAvailable, severity, by: first.evidence) {
+      "The proxy had no server for writes\(first.window.lengthText)."
     }
-    if first == nil, let untimed { finding.evidence = [untimed] }
-    return finding
   }
 
   /// A primary that accepts writes but that the proxy does not mark UP.

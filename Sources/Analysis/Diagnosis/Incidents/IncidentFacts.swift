@@ -18,6 +18,8 @@ public struct IncidentFacts: Sendable {
   public let subject: String?
   public let start: Instant
   public let end: Instant?
+  /// The stop of the whole stack that ended it before its lost members were back.
+  let boundary: Instant?
   /// From the start until service and redundancy are restored, a little extended for late lines.
   public let window: Window
   /// The error with which writes were answered, if that is all that went wrong.
@@ -45,11 +47,16 @@ public struct IncidentFacts: Sendable {
     let reader = MilestoneReader(draft: draft, roles: roles, observations: observations)
     writeOutages = draft.outages.compactMap(\.client)
     readOutages = reader.readOutages
-    milestones = reader.milestones(writes: writeOutages, reads: readOutages)
+    var milestones = reader.milestones(writes: writeOutages, reads: readOutages)
     refusal = Refusal(draft, observations)
     overlap = DualPrimaryReader(observations: observations).overlap(in: draft.changes)
     kind = refusal?.kind ?? IncidentClassifier(draft: deciding, observations: observations, overlap: overlap).kind
-    (status, end) = draft.outcome(redundancyRestoredAt: milestones.redundancyRestoredAt, observations)
+    let outcome = draft.outcome(redundancyRestoredAt: milestones.redundancyRestoredAt, observations)
+    // A member that is still missing after the stop keeps its incident open, and with it the steps for its data.
+    let stop = outcome.status == .resolved ? draft.nextStackStop(in: observations) : nil
+    boundary = stop.flatMap { $0 < outcome.end ?? $0 ? $0 : nil }
+    if boundary != nil { milestones.redundancyRestoredAt = nil }
+    (self.milestones, status, end) = (milestones, outcome.status, boundary ?? outcome.end)
     // Any later line may explain an incident that is not over, up to the next one; one that returns outlasts others.
     let last = status == .resolved ? end?.advanced(bySeconds: Slack.step) : nil
     let limit = max((draft.lastRoundAt == nil ? next : nil) ?? observations.lastAt, end ?? start)
@@ -129,6 +136,12 @@ public struct IncidentFacts: Sendable {
 }
 
 extension IncidentDraft {
+  /// The first stop of the whole stack after clients worked again, or after a replica was lost.
+  fileprivate func nextStackStop(in observations: Observations) -> Instant? {
+    let since = isReplicaOnly ? start + observations.timing.lateRound : serviceEnd
+    return since.flatMap { observations.stackStops.first(after: $0)?.at }
+  }
+
   /// The incident without an outage of the next one, which may have seemed to prolong it: clients worked in between.
   fileprivate func ending(before next: Instant) -> IncidentDraft {
     guard !isReplicaOnly, lastRoundAt == nil, serviceEnd.map({ $0 > next }) ?? true else { return self }

@@ -110,9 +110,11 @@ struct IncidentWords {
   /// or stopped with everything else, or they only read.
   private func answered(isFailing: Bool) -> String? {
     if let proven { return proven }
+    if let anew = facts.recreation { return "New, empty cluster created" + (anew.member.map { " on \($0)" } ?? "") }
     if let refusal = facts.refusal { return refusal.title(primary: Unnamed.name(facts.subject), isFailing: isFailing) }
     if facts.draft.stackStop != nil {
-      let verb = facts.first(.foundStopped) == nil ? "stopped" : "restarted"
+      let hasStopped = facts.draft.stackStop?.isPresumedStop == true ? "probably stopped" : "stopped"
+      let verb = facts.first(.foundStopped) == nil ? hasStopped : "restarted"
       return "Whole cluster \(verb)" + (facts.change == nil ? "" : ", failover" + move)
     }
     if let count = facts.crashLoop, rootCause.code != .diskFull {

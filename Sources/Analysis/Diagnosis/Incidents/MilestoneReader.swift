@@ -76,7 +76,7 @@ struct MilestoneReader {
       return isStandby ? nil : draft.all(.primaryInterruption).last?.window.to
     }
     let later = Window(from: change.acquiredAt - Slack.stamp, to: nil)
-    let ready = observations.servers[change.newPrimary]?.writableSpans.within(later).first?.from
+    let ready = observations.promotion(in: change)?.from
     // A primary that takes its lock back needs no promotion.
     if let server = observations.servers[change.newPrimary], server.hasServerLog, let clientsBack,
       ready ?? clientsBack >= clientsBack,
@@ -91,7 +91,8 @@ struct MilestoneReader {
     guard let member = draft.changes.last?.newPrimary ?? roles.new ?? roles.old else { return nil }
     let from = elected?.advanced(bySeconds: -Slack.stamp) ?? draft.start
     let window = Window(from: from, to: draft.serviceEnd?.advanced(bySeconds: Slack.stamp))
-    return observations.proxies.firstUp(of: member, in: window)?.at ?? draft.all(.routing).last?.window.to
+    return observations.proxies.firstUp(of: member, in: window).map(observations.proxies.opening)?.at
+      ?? draft.all(.routing).last?.window.to
   }
 
   private var redundancyRestoredAt: Instant? {

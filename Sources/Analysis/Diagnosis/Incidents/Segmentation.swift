@@ -127,6 +127,9 @@ struct Segmentation {
     }
     guard let end = draft.serviceEnd else { return true }
     if disturbance.start <= end + Slack.stamp { return true }
+    // Writes have worked in between, and a stop of everything is no round of a trouble that returns.
+    let between = Window(from: draft.start - Slack.report, to: disturbance.start + RuntimeTime.stopGrace)
+    guard observations.stackStops.within(between).isEmpty else { return false }
     if disturbance.isCrash, disturbance.start <= end + Horizon.recurrence,
       let last = draft.disturbances.last(where: \.stopsWrites), last.isCrash, last.member == disturbance.member
     {

@@ -20,7 +20,9 @@ struct PhaseReader {
       ]
     let splits = facts.splits.map(timelineSplit)
     let phases = single.compactMap { $0 } + routingOutages + storeOutages + unmanagedPhases + splits + rejoins
-    return phases.sorted { ($0.from, order(of: $0.name)) < ($1.from, order(of: $1.name)) }
+    return phases.filter { $0.from < facts.boundary ?? $0.from + Slack.tick }.sorted {
+      ($0.from, order(of: $0.name)) < ($1.from, order(of: $1.name))
+    }
   }
 
   private func order(of name: PhaseName) -> Int { PhaseName.allCases.firstIndex(of: name) ?? 0 }
@@ -52,7 +54,8 @@ extension PhaseReader {
     _ explanation: () -> String
   ) -> Phase {
     let back = name == .redundancyLost ? nil : member.flatMap { sequel?.returns[$0] }
-    let to = to ?? (back ?? sequel?.end).map { Edge($0) }
+    var to = to ?? (back ?? sequel?.end).map { Edge($0) }
+    if let boundary = facts.boundary, to?.at ?? boundary >= boundary { to = Edge(boundary) }
     let end = to.map { max($0.at, from.at) }
     let isMeasured = [from.by, to?.by].allSatisfy { $0.map(facts.coverage.hasTime) ?? true }
     let duration = isMeasured ? end?.seconds(since: from.at) : nil

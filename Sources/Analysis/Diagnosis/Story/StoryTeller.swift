@@ -48,6 +48,18 @@ struct StoryTeller {
     return Self.thinned(others).reversed().map(entry)
   }
 
+  /// The rows of the lines without a time that changed nothing at the end of the log; of too many, the last ones stay.
+  var undatedRows: [TimelineEntry] {
+    var turns = RoutineTurns()
+    let lines = observations.undatedEvents.filter { turns.isTurn($0) || StoryRank(of: $0) > .detail }
+    // Only neighbours are folded, as their order is all that these lines have.
+    let runs = lines.chunked { $0.kind == $1.kind && $0.source == $1.source && $0[.server] == $1[.server] }
+    return runs.suffix(Self.limit).map { run in
+      let (first, last) = (run[run.startIndex], run[run.endIndex - 1])
+      return entry(StoryFold(first: first, last: last, count: first.role == .proxy ? 1 : run.count, rank: .step))
+    }
+  }
+
   private static func widened(_ window: Window) -> Window { window.widened(bySeconds: Slack.step) }
 
   private func places(in window: Window) -> Range<Int> {

@@ -87,8 +87,7 @@ public struct DualPrimaryReader {
   /// How far the new leader's clock may be behind if it seems to take a lock that the old one still renewed, in seconds.
   private func clockLag(in change: LeadershipChange) -> Double {
     guard let lock = change.acquired, lock.kind == .leaderAcquired,
-      let beats = observations.agents[change.oldPrimary]?.heartbeats, var last = beats.last(upTo: lock.at),
-      last.statedRole == .leader
+      let beats = observations.agents[change.oldPrimary]?.heartbeats, var last = beats.last(upTo: lock.at) ?? beats.first, last.statedRole == .leader
     else { return 0 }
     let isPastedAfter = last.source == lock.source && !observations.directory.isMixed(change.oldPrimary)
     guard isPastedAfter || observations.clockDoubt(between: last, lock) > 0 else { return 0 }
@@ -193,8 +192,7 @@ public struct DualPrimaryReader {
   /// The last span in which the old primary accepted writes before the new one did, and the first one of the new
   /// primary.
   private func spans(of change: LeadershipChange) -> (old: ServerSpan, new: ServerSpan)? {
-    let after = Window(from: change.acquiredAt - Slack.stamp, to: nil)
-    guard let new = observations.servers[change.newPrimary]?.writableSpans.within(after).first,
+    guard let new = observations.promotion(in: change),
       let old = observations.servers[change.oldPrimary]?.writableSpans.last(where: { $0.from < new.from })
     else { return nil }
     return (old, new)

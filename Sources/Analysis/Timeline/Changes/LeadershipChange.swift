@@ -31,6 +31,24 @@ extension LeadershipChange: Timed {
   public var at: Instant { acquiredAt }
 }
 
+extension Observations {
+  /// The time from which the new leader accepted writes; nil if its log lacks that promotion.
+  ///
+  /// A container that was created anew has lost its earlier lines, and its next promotion belongs to a later term.
+  package func promotion(in change: LeadershipChange) -> ServerSpan? {
+    guard !isBeforeLog(of: change.newPrimary, change.acquiredAt) else { return nil }
+    let nextTerm = leadership.terms.after(change.acquiredAt).first { $0.member != change.newPrimary }
+    let later = Window(from: change.acquiredAt - Slack.stamp, to: nil)
+    let span = servers[change.newPrimary]?.writableSpans.within(later).first
+    return span.flatMap { span in nextTerm.map { span.from > $0.from + timing.ttl } == true ? nil : span }
+  }
+
+  /// Whether the log of a member begins only after an instant.
+  func isBeforeLog(of member: String, _ instant: Instant) -> Bool {
+    lateStart(of: member).map { $0 > instant + Slack.report } ?? false
+  }
+}
+
 /// Finds the changes of the leader between two terms.
 extension DisturbanceFinder {
   func leadershipChanges() -> [LeadershipChange] {

@@ -115,6 +115,8 @@ extension Claim<ServerState> {
     case .leaderDemoting where line.mode == .offline: becomes(.stopping, from: [.primary, .unknown, nil])
     case .promotionFailed, .leaderDemoted: found(.recovery, over: all(but: .down))
     case .leaderReleased: found(.down, over: [.primary])
+    // pg_isready shows that a start has ended, but not the server's role.
+    case .serverProbed where line.state == .accepting: found(.unknown, over: [.starting])
     default: nil
     }
   }

@@ -113,7 +113,7 @@ public struct LogCoverage: Sendable {
   public func hasTime(_ line: Occurrence) -> Bool {
     let event = line.event
     if event.stamp != nil || event.outer != nil { return true }
-    guard line.role != .operation else { return false }
+    guard line.role != .operation, line.isPlaced else { return false }
     // An exit gets the time of the line before it, which may be the first one.
     let hasLineBefore = whole.lowerBound < line.at || line.latest > line.at + Slack.stamp
     let isEnclosed = hasLineBefore && line.at < whole.upperBound && line.uncertainty < Self.shortestGap

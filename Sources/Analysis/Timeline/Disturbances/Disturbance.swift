@@ -84,6 +84,9 @@ public struct Disturbance: Hashable, Sendable {
       && [.serverBackendCrashed, .serverResettingSessions, .serverReinitializing].contains(evidence.first?.kind)
   }
 
+  /// Whether no member has logged a stop of the whole stack.
+  package var isPresumedStop: Bool { kind == .stackStop && evidence.allSatisfy { $0.member == nil } }
+
   /// Whether all that shows it is that members found the lock free.
   public var isFreeLock: Bool { [.agentLockOwner, .candidateRefused].contains(evidence.first?.kind) }
 }

@@ -9,8 +9,7 @@ extension DisturbanceFinder {
     let spans = observations.servers[change.newPrimary]?.writableSpans ?? []
     // Its own heartbeat may come before the first line in which others name it.
     let isAtWork = spans.last(upTo: change.acquiredAt).map { $0.to == nil && failure == nil } ?? false
-    let isBeforeItsLog =
-      observations.lateStart(of: change.newPrimary).map { $0 > change.acquiredAt + Slack.report } ?? false
+    let isBeforeItsLog = observations.isBeforeLog(of: change.newPrimary, change.acquiredAt)
     let writable =
       isBeforeItsLog ? change.acquiredAt : spans.within(after).first?.from ?? (isAtWork ? change.acquiredAt : nil)
     // A member that reads the new timeline from the new primary, or streams from it, proves the promotion.
@@ -78,17 +77,35 @@ extension DisturbanceFinder {
     return anew + [Disturbance(.primaryInterruption, of: last.member, in: Window(from: end.at, to: nil), by: [end])]
   }
 
-  /// A member creates a new cluster although it had been part of one; a standby leader only copies its upstream again.
+  /// A member creates a new cluster although there had been one; a standby leader only copies its upstream again.
   func recreations() -> [Disturbance] {
     occurrences.of(.bootstrapSucceeded).compactMap { anew in
       let before = Window(from: observations.firstAt, to: anew.at)
-      guard let member = anew.member,
-        let start = occurrences.last(.bootstrapStarted, member: member, in: before),
-        let beat = observations.agents[member]?.heartbeats.before(index: start.index).last,
-        beat.statedRole != .standbyLeader
+      guard let member = anew.member, let start = occurrences.last(.bootstrapStarted, member: member, in: before),
+        let sign = lastSignOfCluster(before: start, on: member), sign.statedRole != .standbyLeader
       else { return nil }
-      return Disturbance(.primaryInterruption, of: member, in: Window(from: beat.at, to: anew.at), by: [beat, anew])
+      return Disturbance(.primaryInterruption, of: member, in: Window(from: sign.at, to: anew.at), by: [sign, anew])
     }
+  }
+
+  /// A container that was created anew has no heartbeats from before, but other members or a client may.
+  private func lastSignOfCluster(before bootstrap: Occurrence, on member: String) -> Occurrence? {
+    if let own = observations.agents[member]?.heartbeats.before(index: bootstrap.index).last { return own }
+    let earlier = Window.upTo(bootstrap.at - Slack.report)
+    let beat = occurrences.last(Sign(.agentHeartbeat) { $0.statedRole != .leaderless }, member: nil, in: earlier)
+    // Another service's "inserted" may be about another database.
+    let write = observations.clients.writesSucceeded.within(earlier).last {
+      observations.sources[$0.source]?.outsider?.speaksPostgres ?? true
+    }
+    return beat ?? write ?? longWait(before: bootstrap, on: member)
+  }
+
+  /// A member without data logs "waiting for leader to bootstrap" for as long as the DCS knows a cluster; in a new
+  /// project it waits only for another member's bootstrap.
+  private func longWait(before bootstrap: Occurrence, on member: String) -> Occurrence? {
+    let earlier = Window.upTo(bootstrap.at - observations.timing.ttl)
+    guard !occurrences.contains(.bootstrapStarted, .bootstrapFailed, in: earlier) else { return nil }
+    return occurrences.first(.bootstrapWaiting, member: member, in: earlier)
   }
 
   /// A leader that holds the lock while its server is not running from the first line on.

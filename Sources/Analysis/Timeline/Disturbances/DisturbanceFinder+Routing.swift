@@ -33,22 +33,34 @@ extension DisturbanceFinder {
   func proxyRestarts() -> [Disturbance] {
     var result: [Disturbance] = []
     let startsAndEnds = occurrences.of(.proxyStarting, .proxyStopping, .runtimeExited)
+    let bySource = Dictionary(grouping: occurrences.of(.proxyStarting, .proxyStopping, .proxyWorkerDied), by: \.source)
+    let newProcesses = Set(bySource.values.flatMap { ProxyStarts.restarts(among: $0.map(\.event)) }.map(\.arrival))
+    let onlyProxy = newProcesses.isEmpty ? nil : observations.onlyLog(of: .proxy)
+    var runs: [SourceID: Instant] = [:]
     for start in observations.proxies.starts {
       let lastLine = lastLogTime(of: start.source, before: start.at - Slack.burst)
-      guard let earlier = lastLine ?? untimedEnd(before: start, among: startsAndEnds) else { continue }
+      let run = runs[start.source]
+      if run.map({ start.at > $0 + Slack.burst }) ?? true { runs[start.source] = start.at }
+      let isNewProcess = newProcesses.contains(start.arrival)
+      let before = lastLine ?? untimedEnd(before: start, among: startsAndEnds)
+      guard let earlier = before ?? (isNewProcess ? start.at : nil) else { continue }
       if let last = result.last, last.window.widened(bySeconds: Slack.report).contains(start.at) { continue }
       let stops = observations.proxies.stops.filter {
-        $0.source == start.source && $0.at <= start.at && start.at.seconds(since: $0.at) < RuntimeTime.restartDelay
+        $0.source == start.source && $0.at >= run ?? $0.at && $0.at <= start.at
+          && start.at.seconds(since: $0.at) < RuntimeTime.restartDelay
       }
       let exit = occurrences.last(.runtimeExited, in: Window(from: earlier, to: start.at)).flatMap {
         $0[.name]?.isContainer(ofSource: observations.name(of: start.source)) == true ? $0 : nil
       }
       // A reload stops only single listeners of the old worker, while a real stop ends the whole process.
       let hasEnded = stops.contains { $0[.frontend] == nil } || exit != nil
-      guard hurtsClients(from: stops.first?.at ?? earlier, to: start.at) ?? hasEnded else { continue }
+      let areClientsHurt = hurtsClients(from: stops.first?.at ?? earlier, to: start.at)
+      guard areClientsHurt ?? (hasEnded || isNewProcess && start.source == onlyProxy) else { continue }
       let used = observations.clients.outages.of(.write, overlapping: Window(from: start.at, to: start.at)).first?
         .lastGood?.at
-      let from = [stops.last?.at, exit?.at].compactMap { $0 }.min() ?? max(earlier, used ?? earlier)
+      // A proxy that is killed logs nothing, so without a client only its new start has a time.
+      let unlogged = areClientsHurt == nil ? start.at : max(earlier, used ?? earlier)
+      let from = [stops.last?.at, exit?.at].compactMap { $0 }.min() ?? unlogged
       result.append(Disturbance(.proxyRestart, in: Window(from: from, to: start.at), by: [stops.last, start]))
     }
     return result
@@ -61,7 +73,7 @@ extension DisturbanceFinder {
       guard line.kind == .runtimeExited else { return line.source == start.source }
       return line[.name]?.isContainer(ofSource: container) == true
     }
-    guard let end = previous, end.kind != .proxyStarting, end.latest < start.earliest else { return nil }
+    guard let end = previous, end.kind != .proxyStarting else { return nil }
     return start.at.seconds(since: end.at) <= Horizon.memory ? end.at : nil
   }
 

@@ -30,18 +30,16 @@ struct DisturbanceFinder {
     return all
   }
 
-  /// Adds each stop of the whole stack, with which the losses of its standbys begin, so that all are one incident.
+  /// Adds each stop of the whole stack, with which the losses that only a silence dates begin, so that all are one incident.
   private func withStackStops(_ found: [Disturbance]) -> [Disturbance] {
-    let stops = found.filter { $0.stopsWrites && !$0.isCrash }.compactMap { loss in
-      observations.stackStop(near: loss.start).map { ends in
-        Disturbance(.stackStop, in: Window(from: min(loss.start, ends[0].at), to: loss.window.to), by: ends)
-      }
-    }.sorted { $0.start < $1.start }
-    return stops
+    guard !observations.stackStops.isEmpty else { return found }
+    let losses = found.filter { $0.stopsWrites && !$0.isCrash }.sorted { $0.start < $1.start }
+    let added = observations.stackStops.flatMap { disturbances(of: $0, among: losses) }
+    let stops = added.filter { $0.kind == .stackStop }
+    return added
       + found.map { part in
-        let next = stops[stops.partitioningIndex { $0.start > part.start }...].first
-        guard part.kind == .replicaTrouble, let next, part.window.contains(next.start),
-          next.start < part.start + observations.timing.lateRound
+        guard let next = stops[stops.partitioningIndex { $0.start > part.start }...].first,
+          part.window.contains(next.start), mayBegin(part, with: next)
         else { return part }
         var part = part
         part.window.from = next.start
@@ -49,10 +47,35 @@ struct DisturbanceFinder {
       }
   }
 
+  /// The stop lasts for as long as there is no primary; a loss that no member has logged comes with it.
+  private func disturbances(of stop: StackStop, among losses: [Disturbance]) -> [Disturbance] {
+    let reach = observations.timing.round + Slack.step + RuntimeTime.stopGrace
+    let begun = losses[..<losses.partitioningIndex { $0.start > stop.at + reach }]
+    if let loss = begun.suffix(4).first(where: { $0.window.to.map { $0 > stop.at } ?? true }) {
+      let start = loss.start < stop.at - reach ? stop.at : min(loss.start, stop.evidence[0].at)
+      return [Disturbance(.stackStop, in: Window(from: start, to: loss.window.to), by: stop.evidence)]
+    }
+    guard stop.isPresumed else { return [] }
+    let window = Window(from: stop.at, to: nil)
+    return [
+      Disturbance(.stackStop, in: window, by: stop.evidence),
+      Disturbance(.primaryInterruption, of: leadership.leader(at: stop.at), in: window, by: [stop.evidence.last]),
+    ]
+  }
+
+  /// A standby logs in every round, while a pooler or a proxy that is well may be silent for long before its new start.
+  private func mayBegin(_ part: Disturbance, with stop: Disturbance) -> Bool {
+    if part.kind == .replicaTrouble { return stop.start < part.start + observations.timing.lateRound }
+    let hasOnlyStart = part.evidence.allSatisfy { [.poolerStarting, .proxyStarting].contains($0.kind) }
+    let earlier = Window(from: part.start, to: max(part.start, stop.start - observations.timing.round))
+    let hadClientsFailed = !observations.clients.writesFailed.within(earlier).isEmpty
+    return part.stopsEntrance && hasOnlyStart && !hadClientsFailed
+  }
+
   /// Whether members or a route were only missing because the stack was being started.
   private func isOfStartup(_ found: Disturbance) -> Bool {
     let end = found.window.to ?? observations.lastAt
-    guard let startup = observations.startup, startup.contains(end),
+    guard let startup = observations.startup, startup.contains(end), found.evidence.last?.marks(.founding) != true,
       [.replicaTrouble, .primaryInterruption, .routing].contains(found.kind)
     else { return false }
     let before = Window.upTo(found.start - Slack.tick)

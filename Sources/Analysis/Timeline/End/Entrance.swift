@@ -18,35 +18,21 @@ extension Observations {
     proxies.stranded.map { "the proxy \(name(of: $0.source)) has had no server for writes since \($0.at.timeOfDay)" }
   }
 
-  /// A line without a time in which a proxy lost its server for writes, although no member's line tells why.
-  package var untimedRouteLoss: Evidence? {
-    proxies.untimed.unexplained.map(untimedEvidence)
-  }
-
-  /// Whether a proxy without times was restarted often enough to explain each outage that no change of the leader does.
-  package var hasUndatedProxyRestarts: Bool {
+  /// Whether a proxy without times was restarted often enough to explain each outage that the cluster does not.
+  package var hasUndatedProxyRestart: Bool {
     let outages = clients.outages.of(.write, overlapping: .always).count { !$0.isBeforeFirstUse }
     let changes = leadership.terms.dropFirst().count
-    return proxies.untimed.restarts >= max(1, outages - changes)
+    return proxies.undated.restarts.count >= max(stackStops.count + 1, outages - changes)
   }
 
   /// A change of the primary that only a proxy without times shows.
   package var undatedFailover: (old: String, new: String, by: Evidence)? {
-    proxies.untimed.undatedChange.map { ($0.down[.server] ?? "", $0.up[.server] ?? "", untimedEvidence($0.up)) }
-  }
-
-  /// A loss of the route that a new leader ended within a window.
-  package func untimedRouteLoss(endedIn window: Window) -> Evidence? {
-    proxies.untimed.explained.last { window.contains($0.ledAt) }.map { untimedEvidence($0.loss) }
+    proxies.undatedChange.map { ($0.down[.server] ?? "", $0.up[.server] ?? "", undatedEvidence($0.up)) }
   }
 
   /// The last line of a client without times whose log ends in failures.
   package var untimedClientFailure: Evidence? {
-    clients.outsiders.clients.values.compactMap(\.lastingFailure).min { $0.arrival < $1.arrival }.map(untimedEvidence)
-  }
-
-  func untimedEvidence(_ line: Event) -> Evidence {
-    Evidence(source: name(of: line.source), line: line.line, at: nil, text: line.text)
+    clients.outsiders.clients.values.compactMap(\.lastingFailure).min { $0.arrival < $1.arrival }.map(undatedEvidence)
   }
 
   /// The end of a proxy or a pooler that did not start again, unless the whole cluster was stopped.
@@ -63,12 +49,16 @@ extension Observations {
 
   /// Whether a proxy or a pooler that ended is the only one of its Compose project, whose log has all services.
   func isOnly(_ program: ComponentRole, endedBy end: Occurrence) -> Bool {
+    guard let log = onlyLog(of: program), sources[log]?.isOfCompose == true else { return false }
+    return end.source == log || end[.name]?.isContainer(ofSource: name(of: log)) == true
+  }
+
+  /// Nil if there are several proxies or poolers, or none.
+  func onlyLog(of program: ComponentRole) -> SourceID? {
     let named = sources.indices.filter { ComponentRole(entranceNamed: sources[$0].name) == program }.map {
       SourceID($0)
     }
-    let logs = Set(chronology.events.lazy.filter { $0.event.role == program }.map(\.event.source)).union(named)
-    guard let log = logs.only, sources[log]?.isOfCompose == true else { return false }
-    return end.source == log || end[.name]?.isContainer(ofSource: name(of: log)) == true
+    return Set(chronology.events.lazy.filter { $0.event.role == program }.map(\.event.source)).union(named).only
   }
 
   /// The last of some ends that nothing followed: no start, no further line and no client that works.
@@ -82,7 +72,7 @@ extension Observations {
     if end.event.unit != nil, end.isOfOtherService { return nil }
     if let role = end.entrance { return role }
     guard end.member == nil, let source = sourcesByName[end[.name]]?.first else { return nil }
-    if proxies.untimed.source?.index == source { return .proxy }
+    if proxies.undated.source?.index == source { return .proxy }
     return firstRoles[source].flatMap { [.proxy, .pooler].contains($0) ? $0 : nil }
   }
 
@@ -93,7 +83,7 @@ extension Observations {
 
   /// The log in which a proxy last showed its work.
   public var proxySource: SourceID? {
-    occurrences.last(.proxyServerUp, .proxyServerDown)?.source ?? proxies.untimed.source
+    occurrences.last(.proxyServerUp, .proxyServerDown)?.source ?? proxies.undated.source
   }
 
   public var poolerSource: SourceID? {
@@ -101,10 +91,12 @@ extension Observations {
       .source
   }
 
-  /// Whether a pooler has refused a client, or logged anything in a log of its own, in the last seconds.
+  /// Whether a pooler has refused a client, or logged anything in a log of its own, lately or well into an open outage.
   package var isPoolerHeardAtEnd: Bool {
     let times = poolers.sources.map { coverage.times(of: $0).last } + [poolers.clientsFailed.last?.at]
-    return times.compactMap(\.self).contains { lastAt <= $0 + Slack.step }
+    let outage = clients.outages.of(.write, overlapping: Window(from: lastAt, to: nil)).last?.window.from
+    let since = min(lastAt - Slack.step, outage.map { $0 + ClientTime.timeout } ?? lastAt)
+    return times.compactMap(\.self).contains { $0 >= since }
   }
 
   /// The pauses of poolers that nothing has undone, and that no client has passed.
@@ -148,8 +140,15 @@ extension Observations {
   public func isHeard(after line: Occurrence) -> Bool {
     let name = line[.name] ?? name(of: line.source)
     return sourcesByName[name, default: []].contains { index in
-      coverage.times(of: SourceID(index)).last.map { $0 > line.at + Slack.stamp } ?? false
+      if let last = coverage.times(of: SourceID(index)).last, last > line.at + Slack.stamp { return true }
+      return line.kind == .runtimeExited && hasLineWithoutTime(in: SourceID(index), after: line)
     }
+  }
+
+  /// Any line shows that a container runs, except the last words that may arrive after Compose has reported its exit.
+  private func hasLineWithoutTime(in source: SourceID, after exit: Occurrence) -> Bool {
+    guard sources[source]?.input == sources[exit.source]?.input else { return false }
+    return lastUnstampedArrivals[source].map { $0 > exit.arrival } ?? false
   }
 }
 

@@ -54,6 +54,9 @@ extension MemberAtEnd {
     if !isLeader, !observations.isHeard(member), let loss = lossOfHost {
       return StateSpan(.unresponsive, .presumed(.others), since: loss)
     }
+    if let stop = observations.lastingStackStop(of: member), stop.isPresumed, let line = stop.evidence.last {
+      return StateSpan(.down, .presumed(.others), since: line)
+    }
     let silence = observations.isLost(member) ? presumed(.unresponsive, .silence) : nil
     guard let span = history?.spans.last, span.state != .unknown else {
       return silence ?? (isReplicating ? presumed(.standby, .outdated) : nil)
@@ -222,10 +225,11 @@ extension MemberAtEnd {
       return StateSpan(.stopped, .presumed(.lastLine), since: exit)
     }
     // Patroni does not log its own end, and after that of the whole stack no later line shows its silence.
-    if let down = history?.spans.last, down.state == .down, down.began?.kind == .serverShutDown,
-      own.starts.after(down.from).isEmpty, observations.stackStop(near: down.from) != nil
-    {
-      return down.meaning(.stopped, .presumed(.others))
+    if let stop = observations.lastingStackStop(of: member), let line = stop.evidence.last {
+      let down = history?.spans.last.flatMap {
+        $0.state == .down ? $0.meaning(MemberEnd.Agent.stopped, .presumed(.others)) : nil
+      }
+      return down ?? StateSpan(.stopped, .presumed(.others), since: line)
     }
     if let kill = observations.lastingKill(of: member) {
       return StateSpan(.detached, .presumed(.lastLine), since: kill)

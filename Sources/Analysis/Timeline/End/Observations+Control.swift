@@ -40,7 +40,7 @@ extension Observations {
   /// The id of HAProxy's master process, which stands before its line about a new worker.
   package func proxyMaster(in source: SourceID) -> Int? {
     let start = occurrences.of(.proxyStarting).last { $0.source == source && $0[.pid] != nil }
-    let text = (start?.event ?? proxies.untimed.lastForks[source])?.text
+    let text = (start ?? undated.lastStart(of: source))?.text
     return text?.firstMatch(of: #/\(([1-9]\d{0,6})\) :\s/#).flatMap { Int($0.1) }
   }
 }

@@ -7,10 +7,20 @@ extension Observations {
     let signs: [EventKind] = [
       .replicationStreaming, .replicationBroken, .replicationConnectFailed, .replicationReceiverStopped,
       .replicationAhead, .replicationWALMissing, .faultSystemIDMismatch, .timelineDiverged, .rewindFailed,
-      .rewindImpossible,
     ]
     return occurrences.contains(signs, member: member, in: window)
+      || occurrences.of(.rewindImpossible, member: member, in: window).contains(where: \.isRewindRuledOut)
+      || stillMissesLeader(member, in: window)
       || occurrences.of(.replicationSlotChanged, member: member, in: window).contains(where: \.isStreamRefused)
+  }
+
+  /// Patroni logs "Exception when working with leader" also while the leader only starts, and then asks again.
+  private func stillMissesLeader(_ member: String, in window: Window?) -> Bool {
+    guard let last = occurrences.last(.rewindImpossible, .timelineOfLeader, member: member, in: window) else {
+      return false
+    }
+    let leaderStart = leadership.terms.last.flatMap { servers[$0.member]?.writableSpans.last?.from }
+    return last.kind == .rewindImpossible && last.at > leaderStart ?? firstAt && lastAt < last.at + timing.ttl
   }
 
   private static let repairs: [EventKind] = [
@@ -110,6 +120,9 @@ extension Observations {
     let later = Window(from: loss, to: nil)
     if occurrences.contains(.rewindSucceeded, .cloneSucceeded, member: member, in: later) { return true }
     let own = occurrences.first(.timelineLocal, member: member, in: later)?.integer(.timeline)
+    // A server gets onto a later timeline only by following it.
+    let latest = occurrences.last(.timelineLocal, member: member, in: later)?.integer(.timeline)
+    if let own, let latest, latest > own { return true }
     let leaders = occurrences.first(.timelineOfLeader, member: member, in: later)?.integer(.timeline)
     // Two members that were promoted from the same timeline gave the new one the same number.
     return own.map { own in leaders.map { own < $0 } ?? true } ?? (leaders != nil)

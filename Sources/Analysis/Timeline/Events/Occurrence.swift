@@ -58,6 +58,8 @@ public struct Occurrence: Hashable, Sendable {
   public var folded: FoldedRun? { log.events[index].event.folded }
   /// Whether an agent or a server wrote it, not something that watches them.
   var isWrittenByMember: Bool { role == .agent || role == .server }
+  /// False if only its order within its source is known.
+  var isPlaced: Bool { log.events[index].isPlaced }
   /// Whether the line prints a time of its own.
   public var hasOwnTime: Bool { log.events[index].event.stamp != nil }
 

@@ -61,5 +61,5 @@ struct ClusterHosts {
 }
 
 extension Source {
-  var isOfCompose: Bool { [.compose, .composeTimestamps].contains(framing) }
+  package var isOfCompose: Bool { [.compose, .composeTimestamps].contains(framing) }
 }

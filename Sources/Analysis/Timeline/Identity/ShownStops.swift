@@ -72,7 +72,7 @@ struct ShownStops {
     promotions = occurrences.of(.leaderAcquired).filter { $0.reason == .lock }.map(\.at)
     opening = cluster.startup?.to.map { Window(from: $0 - ProxyTime.reconnection - Slack.step, to: $0) }
     logEnd = end
-    undatedRestarts = cluster.proxies.untimed.restarts
+    undatedRestarts = cluster.proxies.undated.restarts.count
     showsReturn = occurrences.contains(.leaderAcquired, .serverReady, .proxyStarting, .proxyServerUp, .poolerStarting)
   }
 

@@ -268,7 +268,7 @@ struct LeadWitnesses {
   /// Whether a promotion has no time of its own, and a proxy shows the change of the primary.
   func isBetterDatedByProxy(_ promotion: Occurrence, of member: String) -> Bool {
     guard !promotion.hasTime else { return false }
-    if promotion.uncertainty > Slack.report, proxies.untimed.undatedChange != nil { return true }
+    if promotion.uncertainty > Slack.report, proxies.undatedChange != nil { return true }
     return proxyAlone != nil
       && proxies.transitions.within(Window(from: promotion.earliest, to: nil)).contains {
         $0.by.event.confirmsRole && proxies.isForWrites($0, to: member)

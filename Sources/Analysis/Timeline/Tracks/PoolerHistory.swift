@@ -113,8 +113,8 @@ extension ClientHistory {
   /// Unless the program's own log shows a restart, only a closed port ties the failures to it.
   fileprivate func lastWrite(beforeReturnAt start: Instant, isRestart: Bool) -> Instant? {
     outages.of(.write, overlapping: Window(from: start, to: start)).last { outage in
-      outage.firstGood.map { $0.at <= start + Slack.report } == true
-        && (isRestart || outage.failures.last(upTo: start)?.shows(.portClosed) == true)
+      let endsWithStart = outage.firstGood.map { $0.at <= start + Slack.report } == true
+      return isRestart || endsWithStart && outage.failures.last(upTo: start)?.shows(.portClosed) == true
     }?.lastGood?.at
   }
 }

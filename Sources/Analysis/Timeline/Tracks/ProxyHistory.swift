@@ -20,7 +20,9 @@ public struct ProxyHistory: Sendable {
   public let withoutServer: [(window: Window, backend: String, by: Occurrence)]
   /// The line in which one proxy lost its last server for good, although another proxy has one.
   package let stranded: Occurrence?
-  let untimed: UntimedRoutes
+  let undated: UndatedRoutes
+  /// A change of the primary that only a proxy without times shows.
+  let undatedChange: (down: Event, up: Event)?
   /// Whether the log has lines of a proxy.
   public let isHeard: Bool
   /// The single health checks, which HAProxy prints with `option log-health-checks`.
@@ -37,8 +39,14 @@ public struct ProxyHistory: Sendable {
   /// The last line in which each backend marks a server UP.
   private let lastUps: [String: Occurrence]
 
-  init(_ occurrences: Occurrences, directory: MemberDirectory, timing: Timing, untimed: UntimedRoutes) {
-    self.untimed = untimed
+  init(
+    _ occurrences: Occurrences,
+    directory: MemberDirectory,
+    timing: Timing,
+    undated: UndatedRoutes,
+    undatedChange: (down: Event, up: Event)?
+  ) {
+    (self.undated, self.undatedChange) = (undated, undatedChange)
     let all = Self.transitions(occurrences, directory)
     let own = Set(all.filter { $0.member != nil }.map(\.backend))
     foreignBackends = own.isEmpty ? [] : Set(all.map(\.backend)).subtracting(own)
@@ -52,7 +60,7 @@ public struct ProxyHistory: Sendable {
     transitions = all.filter { !others.contains($0.backend) }
     lastUps = Dictionary(transitions.filter(\.isUp).map { ($0.backend, $0.by) }) { _, later in later }
     readBackends = BackendRoles(occurrences: occurrences, transitions: transitions, timing: timing).forReads
-      .union(untimed.readBackends)
+      .union(undated.readBackends)
       .subtracting(directory.configuration.backends.keys).union(
         directory.configuration.backends.filter { !$0.value }.keys
       )
@@ -140,6 +148,18 @@ public struct ProxyHistory: Sendable {
   /// The first time in the window that a write backend marks a member UP.
   public func firstUp(of member: String, in window: Window) -> ProxyTransition? {
     transitions.within(window).first { $0.isUp && isForWrites($0, to: member) }
+  }
+
+  /// When clients began to reach a server that was marked UP.
+  ///
+  /// A `backup` server gets no sessions until the last active one is DOWN: "1 active and 1 backup servers online".
+  package func opening(by up: ProxyTransition) -> Occurrence {
+    guard up.by.integer(.active) ?? 0 > 0, up.by.integer(.backup) ?? 0 > 0 else { return up.by }
+    let next = transitions.within(Window(from: up.at, to: up.at + ProxyTime.checks)).first {
+      $0.by.index > up.by.index && $0.backend == up.backend
+    }
+    guard let next, !next.isUp, next.server != up.server, next.by.integer(.active) == 0 else { return up.by }
+    return next.by
   }
 
   /// The first time in the window that a backend for reads marks a member UP because its agent answered.

@@ -41,8 +41,15 @@ public struct ServerHistory: Sendable {
       return stream.hasOwnTime && !stream.isSaidByUpstream
         && occurrences.contains(.leaderDemoting, .leaderDemoted, .serverRefusedWrite, member: member, in: around)
     }
+    // An agent's first lines come before it has looked at its server, which may have been killed with it.
+    let foundStopped = occurrences.of(.agentServerDown, member: member)
+    func isOfStartingAgent(_ line: Occurrence) -> Bool {
+      guard let found = foundStopped.after(index: line.index).first else { return false }
+      return found.at < line.at + Slack.report && Claim<ServerState>.of(line, hasServerLog: false) == nil
+    }
     func claim(_ line: Occurrence) -> Claim<ServerState>? {
       if line.isStreaming, hasSteppedDown(before: line) { return .found(.recovery, over: [.down, .primary]) }
+      if line.role == .agent, isOfStartingAgent(line) { return nil }
       // The line with which a promotion ends has none of the words that people search for.
       return coverage.routine.isSearchResult && line.kind == .timelineSelected
         ? .becomes(.primary) : .of(line, hasServerLog: isOwnWitness && isInServerLog(line))

@@ -24,7 +24,8 @@ struct TroubleEnds {
       return line.at == latest ? line.arrival > lines.last?.arrival ?? -1 : line.at > latest
     }
     let work = lastWork(of: answer.breaks ?? episode.component.role.part, in: episode)
-    let isRestarted = lines.last.map { observations.proxies.untimed.lastStarts[$0.source] ?? -1 > $0.arrival } ?? false
+    let isRestarted =
+      lines.last.map { observations.undated.lastStart(of: $0.source)?.arrival ?? -1 > $0.arrival } ?? false
     let isWorking = follows(work) || isRestarted && answer.breaks == .route
     (episode.isUnrelieved, episode.pace) = (work == nil, pace(of: lines))
     // In a loop, every round shows some work before it fails; an unknown traceback beside such work is a script's.

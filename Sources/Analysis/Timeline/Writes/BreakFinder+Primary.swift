@@ -15,9 +15,9 @@ extension BreakFinder {
     guard let check = checks.first(where: { proxies.isForWrites($0, to: member) }), check.isUp, check.at > back else {
       return [loss]
     }
-    return [
-      loss, LinkBreak(link: .route, window: Window(from: back, to: check.at), basis: .presumed(.links), by: check.by),
-    ]
+    let opening = proxies.opening(by: check)
+    let wait = Window(from: back, to: opening.at)
+    return [loss, LinkBreak(link: .route, window: wait, basis: .presumed(.links), by: opening)]
   }
 
   /// The first member that becomes a primary, or takes the lock as one that had never stopped.

@@ -140,6 +140,7 @@ private let contract = """
     input input
     cluster cluster
     incidents [incident]: In time order
+    undated_incidents [incident]?+: Those that only lines without a time show, in a log whose other lines have times
     timeline_outside_incidents [timeline_entry]?+: With the incidents' rows, the timeline of the whole log
     findings [finding]: Those that belong to no incident
     remediation [remedy]: What to do about them, in order of urgency

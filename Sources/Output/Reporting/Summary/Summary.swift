@@ -80,8 +80,11 @@ struct Summary {
     let quoted = Set(remarks.filter { !$0.isPast }.compactMap(\.line))
     // A proxy routes by marking each standby DOWN for writes, which reads as a fault below HEALTHY.
     let routine: [EventKind] = report.verdict.status == .healthy ? [.proxyServerDown, .proxyServerUp] : []
+    // A row without a time may be of any age.
+    let hasTimes = report.input.lastAt?.isDated == true
     lastRows = rows.filter { row in
-      row.tellsOfChange && !quoted.contains(row.evidence) && !routine.contains { $0.rawValue == row.kind }
+      (row.evidence.at != nil || !hasTimes) && row.tellsOfChange && !quoted.contains(row.evidence)
+        && !routine.contains { $0.rawValue == row.kind }
     }.suffix(Self.mostLastRows)
     // A title that gives the state already names the doubts about it.
     missing = Missing(in: report, beside: main, doubts: opensWithState && state.explained ? [] : state.doubts)

@@ -57,7 +57,8 @@ extension WaitList {
     let seen = facts.writeOutages.first { $0.window.from == outage.from }
     let last = waits.map(\.name).filter { [.promotion, .recovery, .routing, .pooling, .poolerStart].contains($0) }
     let ready = waits.compactMap(\.end).filter { $0 <= end }.max() ?? outage.from
-    let access = access(for: seen?.failures ?? [], since: ready, after: last)
+    let errors = facts.draft.outages.first { $0.at == outage.from }?.errors
+    let access = access(for: seen?.failures ?? errors ?? [], since: ready, after: last)
     return [access, client(after: access.map { [$0.name] } ?? last, rhythm: seen?.rhythm ?? 1)].compactMap { $0 }
   }
 
@@ -67,12 +68,13 @@ extension WaitList {
     guard let first = later.first, let last = later.last, last.at.seconds(since: first.at) >= Slack.stamp else {
       return nil
     }
+    let isReadOnly = later.count { $0.reason == .readOnly } * 2 > later.count
     let primary = milestones.writableAt.flatMap { $0 <= first.at ? facts.newPrimary : nil }
     let goal =
       primary.map { "clients' writes to reach \($0)" }
-      ?? (last.reason == .readOnly ? "a server that accepts writes" : DowntimeSegment.anyConnection)
+      ?? (isReadOnly ? "a server that accepts writes" : DowntimeSegment.anyConnection)
     return Wait(.access, after: waits, until: last.at, goal) {
-      last.reason == .readOnly
+      isReadOnly
         ? "Clients kept trying, but reached only a read-only server."
         : "Clients kept trying, and every attempt failed."
     }

@@ -1,0 +1,91 @@
+import Algorithms
+import Model
+
+/// What the lines of proxies show that have an order but no times, as in a saved Compose log.
+struct UndatedRoutes: Sendable {
+  /// The first proxy with such lines.
+  private(set) var source: SourceID?
+  private(set) var readBackends: Set<String> = []
+  /// The arrivals of the lines that are the state after the last one.
+  private(set) var holdingAtEnd: Set<Int> = []
+  /// The lines in which a backend for writes lost its last server, and had one again later.
+  private(set) var losses: [Event] = []
+  /// The starts of a proxy that had run before.
+  private(set) var restarts: [Event] = []
+
+  /// `events` are those of all programs.
+  init(_ events: [TimedEvent], directory: MemberDirectory) {
+    let undated = events.indices.filter { !events[$0].isPlaced && events[$0].event.role == .proxy }
+    guard !undated.isEmpty else { return }
+    let leaders = events.of([.agentHeartbeat, .leaderAcquired, .bootstrapSucceeded]).filter {
+      $0.kind != .agentHeartbeat || $0.statedRole == .leader
+    }.compactMap(directory.member(on:))
+    let proxies = Dictionary(grouping: undated.map { events[$0].event }, by: \.source)
+    source = proxies.keys.min()
+    for (_, lines) in proxies.sorted(by: { $0.key < $1.key }) { read(lines, leaders: leaders, directory) }
+  }
+
+  private mutating func read(_ lines: [Event], leaders: [String], _ directory: MemberDirectory) {
+    restarts += ProxyStarts.restarts(among: lines)
+    let starts = lines.filter { $0.kind == .proxyStarting }.map(\.arrival)
+    let lastRun = lines.suffix { $0.kind != .proxyStarting }
+    let checks = lines.filter { [.proxyServerUp, .proxyServerDown, .proxyNoServer].contains($0.kind) }
+    let backends = Dictionary(grouping: checks) { $0[.backend] ?? "" }
+    readBackends.formUnion(Self.forReads(backends, leaders: leaders, directory))
+    // Alerts and stops that a later check has followed are over.
+    var holding = lastRun.suffix { $0[.backend] == nil }.filter { $0.kind.routine == .never }
+    for (backend, changes) in backends.sorted(by: { $0.key < $1.key }) {
+      let current = Array(changes.suffix { $0.arrival > starts.last ?? -1 })
+      if readBackends.contains(backend) {
+        holding += Self.lostStandbys(in: current)
+      } else if !ProxyHistory.isOfOtherProgram(backend, server: changes.firstNonNil { $0[.server] } ?? "") {
+        let open = current.suffix { $0.kind != .proxyServerUp }
+        holding += open.filter(\.emptiesBackend)
+        losses += Self.losses(in: changes.dropLast(open.count), starts: starts)
+      }
+    }
+    holdingAtEnd.formUnion(holding.map(\.arrival))
+  }
+
+  /// A neutral name is a backend for reads if members that never led, or several at once, pass its check.
+  private static func forReads(_ backends: [String: [Event]], leaders: [String], _ directory: MemberDirectory)
+    -> [String]
+  {
+    let led = Set(leaders)
+    func member(_ line: Event) -> String? { line[.server].flatMap(directory.canonical) }
+    func dropsLeader(_ changes: [Event]) -> Bool {
+      changes.last { member($0) != nil && member($0) == leaders.last }?.kind == .proxyServerDown
+    }
+    let isRouted = backends.contains { !ProxyHistory.isForReads($0) && !dropsLeader($1) }
+    return backends.filter { backend, changes in
+      if let isForWrites = directory.configuration.backends[backend] { return !isForWrites }
+      guard ProxyHistory.lastRole(in: backend) == nil else { return ProxyHistory.isForReads(backend) }
+      let ups = changes.filter { $0.kind == .proxyServerUp && $0.reason == .check }
+      return backends.count > 1 && !led.isEmpty
+        && (ups.contains { member($0).map { !led.contains($0) } ?? false } || isRouted && dropsLeader(changes)
+          || ups.last?.fields.integer(.active) ?? 0 > 1)
+    }.map(\.key)
+  }
+
+  /// Servers that had passed the check for standbys, and no longer answer it.
+  private static func lostStandbys(in changes: [Event]) -> [Event] {
+    Dictionary(grouping: changes) { $0[.server] }.values.compactMap { own in
+      let isLost = own.contains { $0.kind == .proxyServerUp } && own.last?.kind == .proxyServerDown
+      return isLost && own.last?.deniesRole == false ? own.last : nil
+    }
+  }
+
+  /// A proxy that starts before the cluster has no server until its first UP, which is no loss.
+  private static func losses(in changes: ArraySlice<Event>, starts: [Int]) -> [Event] {
+    var losses: [Event] = []
+    var hasServer = true
+    var run = 0
+    for line in changes {
+      let started = starts.partitioningIndex { $0 > line.arrival }
+      if exchange(&run, with: started) != started { hasServer = false }
+      if line.kind == .proxyServerUp { hasServer = true }
+      if line.emptiesBackend, exchange(&hasServer, with: false) { losses.append(line) }
+    }
+    return losses
+  }
+}
