@@ -58,8 +58,7 @@ struct AnswerTests {
   }
 
   @Test func wholeStackStartsFromTheDCS() throws {
-    let first = ["pgbouncer-1", "etcd1-1 &&", "etcd2-1 &&", "etcd3-1"].map { "docker start shop-" + $0 }
-    let starts = first + [check, "docker start shop-pg1-1"]
+    let starts = ["etcd1-1 &&", "etcd2-1 &&", "etcd3-1", "pg1-1", "pgbouncer-1"].map { "docker start shop-" + $0 }
     try expect(.outage, "etcd2 and etcd3 are stopped", pastes: starts) {
       $0.halt("pg1", "pg2", "etcd1", "etcd2", "etcd3", "haproxy", "pgbouncer")
     }

@@ -5,7 +5,7 @@ private enum Stage: Comparable {
   case lastCopy, secondPrimary, data, pooler, route, lock, disk, server, members, lateRoute
   /// A copy takes long, so it delays only the member that it is of.
   case copies, copiedMembers
-  case lastRoute, decision, rest
+  case lastRoute, lastPooler, decision, rest
 }
 
 extension Advice {
@@ -15,8 +15,9 @@ extension Advice {
     func has(_ code: RemedyCode) -> Bool { steps.contains { $0.code == code } }
     let fencedPods = members(.fenceOldPrimary).filter { $0.map(context.member)?.runtime.kind == .pod }
     let copied = members(.salvageDivergedWrites)
-    let hasRival =
+    let mayOthersRun =
       context.members.contains { $0.name != context.leader && !$0.runtime.isHalted } || context.members.count < 2
+    let hasRival = mayOthersRun && !context.isStackStopped
     func stage(of step: GuardedStep) -> Stage {
       switch step.code {
       // A fenced pod starts again and may be rewound.
@@ -25,10 +26,11 @@ extension Advice {
       case .fenceOldPrimary: .data
       // The DCS would otherwise let a standby take over, without the last writes or beside a frozen primary.
       case .restartMember where step.member == context.leader && has(.restoreDCS) && hasRival,
-        .restartPatroni where step.member == context.leader && has(.restoreDCS):
+        .restartPatroni where step.member == context.leader && has(.restoreDCS) && !context.isStackStopped:
         .data
       case .fixKnownProblem where step.member == nil && step.urgency == .now: .pooler
-      case .startPooler: .pooler
+      // A stopped stack is started in the order of its dependencies.
+      case .startPooler: context.isStackStopped ? .lastPooler : .pooler
       // HAProxy exits at its start if the name of a server does not resolve, as that of a stopped container.
       case .restartProxy where context.present != nil:
         has(.fenceOldPrimary) && context.proxy.isDocker

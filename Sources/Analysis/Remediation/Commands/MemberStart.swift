@@ -30,17 +30,23 @@ struct MemberStart {
       (commands, sequels) = ([advice.commands.look], [Step.Sequel("if it is still missing", [kill, start])])
     case nil where isUnclear && member.silence == .unexplained && member.name != advice.context.leader:
       explanation = " It has only fallen silent; if it runs, the start changes nothing."
+      if place.isDocker { explanation += Runtime.ifPaused }
       if place.isDocker { commands += check }
     case nil where isUnclear && place.isDocker:
       // Docker answers the start of a paused container with the advice to unpause it.
       if Self.mayBeSuperseded(member, in: advice) {
-        explanation = " If its container is paused, kill it first: unpausing can cause split brain."
+        explanation = " If its container is paused, the start fails. Kill it then: unpausing can cause split brain."
+      } else {
+        explanation = " If its container is paused, the start fails."
       }
       (commands, sequels) = (
         [start] + check, [Step.Sequel("if it is paused, or runs and stays silent", [kill, start])]
       )
     case nil where isUnclear && place.kind == .host:
       explanation = " If its host is frozen, reset it instead of resuming it; if Patroni hangs there, restart that."
+    // A container that is off its network and silent may be stopped, or disconnected and frozen.
+    case nil where place.isDocker && member.condition == .unreachable && !place.isStoppedBySupervisor("patroni"):
+      explanation = " If its container runs but is disconnected, the start changes nothing."
     default: break
     }
   }
@@ -50,4 +56,9 @@ struct MemberStart {
     guard member.name == advice.context.leader else { return advice.state(of: member).isOldPrimary }
     return !advice.context.isPaused && advice.context.members.contains { $0.name != member.name && !$0.isHalted }
   }
+}
+
+extension Runtime {
+  /// With a leading blank; a paused container logs as little as a stopped one.
+  static let ifPaused = " If its container is paused, the start fails: use `docker unpause`."
 }

@@ -121,6 +121,8 @@ extension CommandWriter {
       guard isFirstAlone, commands == [start], member.kind == .host, member.supervised.isEmpty else { return commands }
       return [member.runningHere("sudo systemctl start \(member.unit(of: store.unit)) --no-block")]
     }
+    // A check would only repeat the steps that follow.
+    guard !context.isStackStopped else { return starts + repairs }
     return starts + repairs + (check.map { [$0] } ?? storeHealth)
   }
 

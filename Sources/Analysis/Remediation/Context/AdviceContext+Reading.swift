@@ -60,7 +60,9 @@ extension AdviceContext {
     hasLostSlot = observations.has(.lostSlot)
     hasArchivingFailures = observations.has(.failedArchiving)
     withoutWatchdog = observations.directory.members.filter { MemberAtEnd($0, in: observations).lacksWatchdog }
+    isStackStopped = observations.isStackStopped
     store = StoreOutlook(observations: observations)
+    store.isWhollyLost = !store.lostMembers.isEmpty && (isStackStopped || observations.store.singleMember != nil)
     if let source = observations.proxySource {
       proxy = Runtime(of: source, "haproxy", unknown: "PROXY_HOST", in: observations, typed: typed.runtime)
     } else if let silent = origin.containers.first(where: { $0.paths["HAPROXY_CFG"] != nil }) {
@@ -118,8 +120,9 @@ extension StoreOutlook {
     let isWithoutQuorum = observations.store.withoutQuorum.last.map { $0.window.to == nil } ?? false
     // If only one member is in the log, no line shows a member that still reaches the DCS.
     let isOutForAll = !logging.isEmpty && logging.allSatisfy { cutOff.contains($0) }
+    let unit = observations.store.name ?? "etcd"
     let members = observations.store.storeSources.sorted { $0.index < $1.index }.map {
-      Runtime(of: $0, "etcd", unknown: "DCS_HOST", in: observations)
+      Runtime(of: $0, unit, unknown: "DCS_HOST", in: observations)
     }
     self.init(
       name: observations.store.name ?? observations.store.nameByAgents ?? observations.store.nameByLosses,
@@ -128,7 +131,7 @@ extension StoreOutlook {
       isSeenByOne: logging.count == 1 && !isWithoutQuorum && members.isEmpty,
       members: members,
       lostMembers: observations.store.lostMembers.map { lost in
-        lost.source.map { Runtime(of: $0, "etcd", unknown: "LOST_HOST", in: observations) }
+        lost.source.map { Runtime(of: $0, unit, unknown: "LOST_HOST", in: observations) }
           ?? members.first { $0.name == lost.name } ?? Runtime(containerOf: lost.name, in: observations)
           // All members of the DCS are assumed to run in the same kind of environment.
           ?? members.first.map { Runtime(kind: $0.kind, name: lost.name, origin: $0.origin) }

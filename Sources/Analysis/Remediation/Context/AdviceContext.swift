@@ -24,6 +24,8 @@ public struct AdviceContext: Hashable, Sendable {
   /// The values of placeholders that configuration files give.
   var placeholders: [String: String] = [:]
   var members: [MemberOutlook] = []
+  /// Whether all members were stopped together, and none has been started.
+  var isStackStopped = false
   /// The last holder of the leader lock.
   var leader: String?
   /// Whether the leader accepts writes at the end of the log, without any contrary sign.
@@ -135,7 +137,9 @@ struct StoreOutlook: Hashable, Sendable {
   var isOut: Bool = false
   /// Whether it has worked since it last lost a member.
   var hasMajority = false
-  var needsRestoring: Bool { isOut || lostMembers.count >= 2 && !hasMajority }
+  /// Whether its only member is lost, or it was stopped with all members of the cluster.
+  var isWhollyLost = false
+  var needsRestoring: Bool { isOut || (lostMembers.count >= 2 || isWhollyLost) && !hasMajority }
   /// Whether only one member's word says so.
   var isSeenByOne: Bool = false
   /// Its members with a log, and the names by which others reach them.

@@ -38,6 +38,7 @@ extension AdviceContext {
     hasNamelessStraggler = false
     if let primary = present.primary, primary.isArchivingFailing { stuckArchiver = primary.name }
     mayLeaderWriteUnwatched = present.members.contains { $0.isPrimary && $0.patroni.trouble != nil }
+    isStackStopped = members.allSatisfy(\.isHalted)
     (store.isOut, store.hasMajority) = (present.isStoreOut, !present.isStoreOut)
     store.cutOff = members.filter(\.isCutOff).map(\.name)
     if present.stores.contains(where: { $0.health == .full }) { store.refusal = .full }

@@ -54,8 +54,13 @@ enum RestartProxy: RemedyDefinition {
       step.answers = [.proxyMissedPrimary]
       return step
     }
-    guard advice.mayEntranceBeStopped, proxy.isDocker, proxy.container?.state != "running" else { return nil }
-    var step = step("Start the proxy if it is stopped.", [proxy.starting("haproxy")])
+    guard advice.mayEntranceBeStopped || advice.context.isStackStopped, proxy.isDocker,
+      proxy.container?.state != "running"
+    else { return nil }
+    var step = step(
+      "Start the proxy if it is stopped.\(advice.context.isStackStopped ? "" : Runtime.ifPaused)",
+      [proxy.starting("haproxy")]
+    )
     (step.purpose, step.answers) = (.attempt, [])
     return step
   }

@@ -27,8 +27,9 @@ enum StartPooler: RemedyDefinition {
       return step("Start the pooler again, unless somebody stopped it on purpose.", [start], in: advice)
     }
     let mayBeStopped = !advice.context.isPoolerHeard && pooler.isDocker && pooler.container?.state != "running"
-    guard advice.mayEntranceBeStopped, mayBeStopped else { return nil }
-    var step = step("Start the pooler if it is stopped.", [start], in: advice)
+    let isWithStack = advice.context.isStackStopped && pooler.isDocker && pooler.container?.state != "running"
+    guard advice.mayEntranceBeStopped && mayBeStopped || isWithStack else { return nil }
+    var step = step("Start the pooler if it is stopped.\(isWithStack ? "" : Runtime.ifPaused)", [start], in: advice)
     step.purpose = .attempt
     return step
   }
