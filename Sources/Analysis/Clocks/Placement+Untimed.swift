@@ -9,14 +9,15 @@ extension Placement {
   mutating func placeUntimed() {
     let untimed = times.indices.filter { times[$0] == nil }
     guard !untimed.isEmpty else { return }
-    let bounds = boundsOfUnplaced(among: untimed)
+    let (bounds, liveMarks) = boundsOfUnplaced(among: untimed)
     unplaced = Set(bounds.keys)
     defer { for (index, time) in bounds { times[index] = time } }
     let ofInput = Neighbours(of: table, bySource: { _ in false }, isKnown: { times[$0] != nil })
     let ofSource = Neighbours(of: table, bySource: { _ in true }, isKnown: { times[$0] != nil })
     let logEnd = times.lazy.compactMap { $0?.at }.max() ?? 0
     for index in untimed where ofInput.before(index) != nil || ofInput.after(index) != nil {
-      times[index] = time(of: index, ofSource, ofInput)
+      let isLive = liveMarks[table.marks[index].input].map { index > $0 } ?? false
+      times[index] = time(of: index, ofSource, ofInput, isLive: isLive)
       // Compose reports an exit at once, but a quiet stream has no later line to bound it.
       if event(at: index)?.kind == .runtimeExited, ofInput.after(index) == nil, let time = times[index] {
         times[index] = Time(at: time.at, earliest: time.earliest, latest: max(time.latest, logEnd))
@@ -67,13 +68,15 @@ extension Placement {
   private func event(at mark: Int) -> Event? { table.marks[mark].event.map { events[$0] } }
 
   /// The lines of proxies and clients whose place among other sources' lines says nothing, each with its bounds.
-  private func boundsOfUnplaced(among untimed: [Int]) -> [Int: Time] {
+  ///
+  /// `liveMarks` has, by input, the mark from which such lines arrived as they were written.
+  private func boundsOfUnplaced(among untimed: [Int]) -> (bounds: [Int: Time], liveMarks: [Int: Int]) {
     let lines = untimed.filter { index in
       table.marks[index].event.map { events[$0].role == .proxy || events[$0].kind.isOfClient } ?? false
     }
-    guard !lines.isEmpty else { return [:] }
+    guard !lines.isEmpty else { return ([:], [:]) }
     let ofCluster = zip(times, table.marks).map { table.sources[$1.source].outsider == nil ? $0?.at : nil }
-    guard let (first, last) = ofCluster.compacted().minAndMax() else { return [:] }
+    guard let (first, last) = ofCluster.compacted().minAndMax() else { return ([:], [:]) }
     var isTimed = [Bool](repeating: false, count: table.sources.count)
     // Sessions may be too rare to date the checks between them.
     for index in times.indices where times[index] != nil && !isTimed[table.marks[index].source] {
@@ -95,7 +98,7 @@ extension Placement {
       guard !order.isWhole || !takesTurns && own.count > 2 else { continue }
       for index in own { bounds[index] = Time(at: last, earliest: first, latest: last) }
     }
-    return bounds
+    return (bounds, orders.compactMapValues { $0.live?.mark })
   }
 
   /// Whether an input has times, and hardly any of them is older than the line before it.
@@ -105,10 +108,10 @@ extension Placement {
     return !known.isEmpty && late * 50 <= known.count
   }
 
-  private func time(of index: Int, _ ofSource: Neighbours, _ ofInput: Neighbours) -> Time {
+  private func time(of index: Int, _ ofSource: Neighbours, _ ofInput: Neighbours, isLive: Bool) -> Time {
     let mark = table.marks[index]
     let hasOwnNeighbours = ofSource.before(index) != nil || ofSource.after(index) != nil
-    let countsAll = isOrdered[mark.input] || !hasOwnNeighbours
+    let countsAll = isOrdered[mark.input] || isLive || !hasOwnNeighbours
     let before = time(of: ofSource.before(index), countsAll ? ofInput.before(index) : nil, by: max)
     let after = time(of: ofSource.after(index), countsAll ? ofInput.after(index) : nil, by: min)
     let bounds = [before?.at, after?.at].compactMap { $0 }

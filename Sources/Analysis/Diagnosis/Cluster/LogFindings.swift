@@ -113,11 +113,11 @@ struct LogFindings {
     return ([lost] + troubles + [paused]).compactMap(\.self)
   }
 
-  /// Clocks that are wrong by more than their uncertainty.
+  /// Clocks that are wrong by more than their uncertainty; less than a second may be a collector's delay.
   private var skewedClocks: [Finding] {
     zip(observations.sources, observations.clocks).compactMap { source, clock in
       guard clock.offsetFrom == .inferred, let offset = clock.offset, let lower = clock.lower, let upper = clock.upper,
-        abs(offset) >= 0.5, lower > 0 || upper < 0
+        abs(offset) >= 1, lower > 0 || upper < 0
       else { return nil }
       let direction = offset > 0 ? "ahead of" : "behind"
       let seconds = tenthsText(abs(offset))
