@@ -25,7 +25,7 @@ struct OrdinaryStackTests {
   @Test func timesAreAskedForWhereTheyWouldHelp() throws {
     let report = try Stack.report()
     #expect(report.input.warnings.count { $0.contains("--timestamps") } == 1)
-    let undated = (report.timelineOutsideIncidents ?? []).filter { !$0.at.isDated }
+    let undated = (report.timelineOutsideIncidents ?? []).filter { $0.evidence.at == nil }
     #expect(undated.contains { $0.summary.contains("DOWN") })
   }
 

@@ -52,7 +52,8 @@ struct StoryFolding {
       reason: occurrence.role == .proxy || Self.withoutReason.contains(occurrence.kind) ? nil : occurrence.reason,
       timeline: occurrence[.timeline]
     )
-    if let index = latest[key] {
+    // Without times, only a neighbour is known to be a repetition.
+    if let index = latest[key], occurrence.at.isDated || occurrence.role != .proxy || index == folds.count - 1 {
       let distance = occurrence.at.seconds(since: folds[index].last.at)
       if occurrence.role == .proxy, key.backend != nil, distance <= Slack.step { return }
       if index >= closed, distance <= Self.reach, !Self.neverFolded.contains(occurrence.kind) {

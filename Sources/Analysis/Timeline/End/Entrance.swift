@@ -95,7 +95,9 @@ extension Observations {
   package var isPoolerHeardAtEnd: Bool {
     let times = poolers.sources.map { coverage.times(of: $0).last } + [poolers.clientsFailed.last?.at]
     let outage = clients.outages.of(.write, overlapping: Window(from: lastAt, to: nil)).last?.window.from
-    let since = min(lastAt - Slack.step, outage.map { $0 + ClientTime.timeout } ?? lastAt)
+    // A pooler that cannot reach its server logs only once for each attempt.
+    let pause = poolerWithoutServer ?? unresolvedServer == nil ? Slack.step : ProxyTime.poolerAttempt
+    let since = min(lastAt - pause, outage.map { $0 + ClientTime.timeout } ?? lastAt)
     return times.compactMap(\.self).contains { $0 >= since }
   }
 

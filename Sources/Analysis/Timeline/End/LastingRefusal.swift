@@ -58,7 +58,10 @@ extension Observations {
   var attemptsOfStrandedPooler: [Occurrence]? {
     guard poolers.sources.count == 1, poolerWithoutServer ?? unresolvedServer != nil else { return nil }
     let lookups = occurrences.of(.faultNameUnresolved, in: recently).filter { $0.role == .pooler }
-    let failures = (poolers.failedAttempts.within(recently).map(\.by) + lookups).sorted { $0.index < $1.index }
+    let reached = poolers.failedAttempts.last(where: \.hadLoggedIn)?.by.index ?? -1
+    let failures = (poolers.failedAttempts.within(recently).map(\.by) + lookups).filter { $0.index >= reached }.sorted {
+      $0.index < $1.index
+    }
     let failing = Set(failures.compactMap { $0[.database] }.filter { !ProxyHistory.isForReads($0) })
     let used = Set(poolers.serverConnected.compactMap { $0[.database] })
     return !used.isEmpty && used.isSubset(of: failing) ? lastRun(of: failures) : nil
@@ -70,7 +73,7 @@ extension Observations {
   }
 
   /// A pooler that logs no connections says nothing else about a container that has stopped.
-  private var unresolvedServer: String? {
+  var unresolvedServer: String? {
     let leader = leadership.terms.last?.member
     let failures = occurrences.of(.faultNameUnresolved, in: recently).filter {
       $0.role == .pooler && $0[.host].flatMap(directory.canonical) ?? leader == leader

@@ -10,6 +10,9 @@ public struct FailedAttempt: Hashable, Sendable, Timed {
   public var at: Instant { by.at }
   public var seconds: Double { at.seconds(since: began) }
 
+  /// PgBouncer itself ends a login after `server_connect_timeout`, by default 15 s, so an older connection had worked.
+  var hadLoggedIn: Bool { by.reason == .crashed && seconds > 15 + Slack.stamp }
+
   /// A pooler identifies its connections by a pointer.
   private struct Connection: Hashable {
     var source: SourceID

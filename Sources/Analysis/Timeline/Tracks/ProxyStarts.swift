@@ -2,6 +2,9 @@ import Model
 
 /// Tells a new start of HAProxy, which ends all its sessions, from a reload; both log `New worker (8) forked`.
 enum ProxyStarts {
+  /// The lines of one reload are no further apart.
+  private static let reach = 50
+
   /// `lines` are those of one proxy, in the order in which it wrote them.
   ///
   /// A reload gives the worker a higher process ID, while a container that starts again uses the same one.
@@ -9,12 +12,19 @@ enum ProxyStarts {
     var restarts: [Event] = []
     var lastWorker: Int?
     var hasExited = false
-    for line in lines {
+    var hasWorked = false
+    for (place, line) in lines.enumerated() {
       if line.endsProxy { hasExited = true }
-      guard line.kind == .proxyStarting else { continue }
+      guard line.kind == .proxyStarting else {
+        hasWorked = hasWorked || line.kind == .proxyConnected
+        continue
+      }
       let worker = line.fields.integer(.pid)
       let reusesProcessID = worker.flatMap { worker in lastWorker.map { worker <= $0 } } ?? false
-      if hasExited || reusesProcessID { restarts.append(line) }
+      // Without the earlier start, only the old worker's "Proxy … stopped" would show a reload.
+      let near = lines[max(0, place - reach)..<min(lines.count, place + reach)]
+      let lacksReload = worker != nil && lastWorker == nil && hasWorked && !near.contains { $0.kind == .proxyStopping }
+      if hasExited || reusesProcessID || lacksReload { restarts.append(line) }
       lastWorker = hasExited ? worker : worker ?? lastWorker
       hasExited = false
     }

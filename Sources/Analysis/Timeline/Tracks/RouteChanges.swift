@@ -59,7 +59,9 @@ struct RouteChanges {
     // pg_ctl prints no time either, and the line before its message may be hours old.
     defer { events.removeAll { $0.event.kind == .promotionRequested && $0.event.stamp ?? $0.event.outer == nil } }
     guard let change = changes.last else { return nil }
-    let outages = Self.outages(in: events)
+    // Clients also fail until a new cluster exists.
+    let creation = events.first { $0.event.kind == .bootstrapStarted }?.at
+    let outages = Self.outages(in: events).filter { $0.lowerBound > creation ?? $0.lowerBound - 1 }
     guard outages.count == gaps.count else { return (events[change.down].event, events[change.up].event) }
     for (gap, outage) in zip(gaps, outages) {
       for (place, at) in [(gap.down, outage.lowerBound), (gap.up, outage.upperBound)] {

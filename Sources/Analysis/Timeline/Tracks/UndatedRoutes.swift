@@ -29,11 +29,11 @@ struct UndatedRoutes: Sendable {
     restarts += ProxyStarts.restarts(among: lines)
     let starts = lines.filter { $0.kind == .proxyStarting }.map(\.arrival)
     let lastRun = lines.suffix { $0.kind != .proxyStarting }
-    let checks = lines.filter { [.proxyServerUp, .proxyServerDown, .proxyNoServer].contains($0.kind) }
+    let checks = lines.filter(Self.isCheck)
     let backends = Dictionary(grouping: checks) { $0[.backend] ?? "" }
     readBackends.formUnion(Self.forReads(backends, leaders: leaders, directory))
     // Alerts and stops that a later check has followed are over.
-    var holding = lastRun.suffix { $0[.backend] == nil }.filter { $0.kind.routine == .never }
+    var holding = lastRun.suffix { !Self.isCheck($0) }.filter { $0.kind.routine == .never }
     for (backend, changes) in backends.sorted(by: { $0.key < $1.key }) {
       let current = Array(changes.suffix { $0.arrival > starts.last ?? -1 })
       if readBackends.contains(backend) {
@@ -47,6 +47,10 @@ struct UndatedRoutes: Sendable {
     holdingAtEnd.formUnion(holding.map(\.arrival))
   }
 
+  private static func isCheck(_ line: Event) -> Bool {
+    [.proxyServerUp, .proxyServerDown, .proxyNoServer].contains(line.kind)
+  }
+
   /// A neutral name is a backend for reads if members that never led, or several at once, pass its check.
   private static func forReads(_ backends: [String: [Event]], leaders: [String], _ directory: MemberDirectory)
     -> [String]
@@ -56,12 +60,14 @@ struct UndatedRoutes: Sendable {
     func dropsLeader(_ changes: [Event]) -> Bool {
       changes.last { member($0) != nil && member($0) == leaders.last }?.kind == .proxyServerDown
     }
+    // One backend is for writes, and a name may rule out the others.
+    let candidates = backends.keys.count { !ProxyHistory.isForReads($0) }
     let isRouted = backends.contains { !ProxyHistory.isForReads($0) && !dropsLeader($1) }
     return backends.filter { backend, changes in
       if let isForWrites = directory.configuration.backends[backend] { return !isForWrites }
       guard ProxyHistory.lastRole(in: backend) == nil else { return ProxyHistory.isForReads(backend) }
       let ups = changes.filter { $0.kind == .proxyServerUp && $0.reason == .check }
-      return backends.count > 1 && !led.isEmpty
+      return candidates > 1 && !led.isEmpty
         && (ups.contains { member($0).map { !led.contains($0) } ?? false } || isRouted && dropsLeader(changes)
           || ups.last?.fields.integer(.active) ?? 0 > 1)
     }.map(\.key)
