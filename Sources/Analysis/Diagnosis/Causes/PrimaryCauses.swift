@@ -174,7 +174,7 @@ extension LossSigns {
       "\(member) and the member of the DCS on its host were lost at the same time."
     }
     cause.support(0.6, by: [loss.boot]) { "The host of \(member) was rebooted." }
-    let freeze = loss.change.flatMap { facts.observations.hostFreeze(of: member, around: $0.acquiredAt) }
+    let freeze = loss.silence.flatMap { $0.extent == .wholeMember && $0.window.to != nil ? $0.window : nil }
     cause.support(0.75, by: [freeze.flatMap { facts.agents[member]?.lastSign(upTo: $0.from) }]) {
       "The host of \(member) stood still\(freeze?.lengthText ?? ""): all its logs stop, and go on without a restart."
     }
@@ -274,33 +274,34 @@ extension LossSigns {
 
   private var patroniStalled: Hypothesis {
     var cause = Hypothesis(.patroniStalled, member: member, component: facts.manager.component)
-    let isServerHeard = loss.agentStall != nil && hasServerLog || lateWrite != nil
+    let isServerHeard = loss.silence?.extent == .agentOnly || lateWrite != nil
     cause.guess = isServerHeard ? "\(agentOnMember) hung" : "\(agentOnMember) hung, or its whole host did"
-    if loss.agentStall == nil, let lock = facts.lostLock, lock.member == member, let stall = lock.stall {
+    if loss.silence == nil, let lock = facts.lostLock, lock.member == member, let stall = lock.stall {
       cause.support(0.6, by: [stall.last, lock.failure, lock.answer]) {
         "It logged nothing\(stall.silence.lengthText), and its leader lock expired."
       }
     }
     cause.support(
       0.4,
-      if: loss.agentStall == nil && loss.wentSilent && loss.unanswered != nil,
-      by: [loss.lastLine, loss.unanswered]
-    ) {
-      "It fell silent and did not answer, although its host accepted connections."
-    }
-    cause.support(
-      0.4,
-      if: loss.agentStall == nil && loss.exit == nil && lateWrite != nil,
+      if: loss.silence == nil && loss.exit == nil && lateWrite != nil,
       by: [loss.lastLine, lateWrite]
     ) {
       "It fell silent while PostgreSQL went on confirming writes."
     }
-    guard let stall = loss.agentStall else { return cause }
-    cause.earliest = stall.silence.from
-    let last = facts.agents[member]?.lastSign(upTo: stall.silence.from)
+    guard let stall = loss.silence else { return cause }
+    cause.earliest = stall.window.from
+    let last = facts.agents[member]?.lastSign(upTo: stall.window.from)
+    guard stall.extent == .agentOnly else {
+      let hasWoken = stall.window.to != nil
+      cause.support(hasWoken && stall.extent == .unknown ? 0.6 : 0.4, by: [last, stall.unanswered]) {
+        hasWoken
+          ? "It logged nothing\(stall.window.lengthText), and went on without a restart."
+          : "It fell silent and did not answer, although its host accepted connections."
+      }
+      return cause
+    }
     cause.support(stall.isDead == nil ? 0.55 : 0.85, if: true, by: [last, stall.lifeSign]) {
-      "It logged nothing\(stall.silence.lengthText)"
-        + (hasServerLog ? " while PostgreSQL kept running as primary." : ".")
+      "It logged nothing\(stall.window.lengthText) while PostgreSQL kept running as primary."
     }
     cause.refute(0.8, if: stall.isDead == true) { "\(facts.agentName) was dead, not frozen." }
     return cause
@@ -308,14 +309,14 @@ extension LossSigns {
 
   private var patroniStopped: Hypothesis {
     var cause = Hypothesis(.patroniStopped, member: member, component: facts.manager.component)
-    if loss.agentExit ?? loss.agentStopping == nil, loss.agentStall?.isDead != true, host?.because(.command) == nil {
+    if loss.agentExit ?? loss.agentStopping == nil, loss.silence?.isDead != true, host?.because(.command) == nil {
       cause.guess = "\(agentOnMember) was stopped"
     }
-    if let stall = loss.agentStall, stall.isDead != false {
+    if let stall = loss.silence, stall.extent == .agentOnly, stall.isDead != false {
       let isDead = stall.isDead == true
       cause.earliest = stall.start
       cause.support(isDead ? 0.85 : 0.45, if: true, by: [stall.killed, stall.lifeSign]) {
-        "\(agentOnMember) was \(isDead ? "dead" : "dead or frozen")\(stall.silence.lengthText) "
+        "\(agentOnMember) was \(isDead ? "dead" : "dead or frozen")\(stall.window.lengthText) "
           + "while PostgreSQL kept running as primary."
       }
     }

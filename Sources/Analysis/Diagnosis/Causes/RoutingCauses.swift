@@ -207,9 +207,11 @@ extension RootCauseReader {
       return stopped
     }
     var stalled = Hypothesis(.patroniStalled, member: leader, component: facts.manager.component)
-    let stall = facts.observations.agentStall(of: leader, around: down.at)
-    stalled.earliest = stall?.silence.from
-    stalled.support(0.75, if: stall.map { $0.silence.from < down.at } ?? false, by: [down, stall?.lifeSign]) {
+    let stall = facts.observations.silence(ofPrimary: leader, around: down.at).flatMap {
+      $0.extent == .wholeMember ? nil : $0
+    }
+    stalled.earliest = stall?.window.from
+    stalled.support(0.75, if: stall.map { $0.window.from < down.at } ?? false, by: [down, stall?.lifeSign]) {
       "\(facts.agentName) on \(leader), which answers the proxy's health check, logged nothing while PostgreSQL kept "
         + "running."
     }

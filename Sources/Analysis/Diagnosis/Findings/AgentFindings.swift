@@ -34,8 +34,9 @@ extension FindingDetectors {
   }
 
   var patroniKilled: Finding? {
-    if let change = facts.draft.changes.first, !change.isPlanned, let stall = facts.agentStall {
-      let last = facts.agents[change.oldPrimary]?.lastSign(upTo: stall.silence.from)
+    if let change = facts.draft.changes.first, !change.isPlanned, let stall = facts.silence, stall.extent == .agentOnly
+    {
+      let last = facts.agents[change.oldPrimary]?.lastSign(upTo: stall.window.from)
       let lines = [stall.killed ?? last, stall.lifeSign]
       let confidence = stall.killed == nil ? 0.85 : 0.95
       return facts.finding(.patroniKilled, .warning, member: change.oldPrimary, confidence: confidence, by: lines) {

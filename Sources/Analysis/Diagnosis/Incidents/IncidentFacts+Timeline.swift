@@ -32,10 +32,9 @@ extension IncidentFacts {
     observations.proxies.transitions.within(window).compactMap { AgentAbsence(at: $0.by, observations: observations) }
   }
 
-  /// The time in which the old primary's agent was dead or frozen beside a running server while another member took
-  /// over.
-  var agentStall: AgentStall? {
-    draft.changes.first.flatMap { observations.agentStall(of: $0.oldPrimary, around: $0.acquiredAt) }
+  /// The silence of the old primary's agent in which another member took over.
+  var silence: MemberSilence? {
+    draft.changes.first.flatMap { observations.silence(ofPrimary: $0.oldPrimary, around: $0.acquiredAt) }
   }
 
   /// The old primary's loss of its lock, if that is why it stepped down.
@@ -48,7 +47,9 @@ extension IncidentFacts {
 
   /// The leader that was replaced because its agent or its whole host stood still.
   public var frozenLeader: String? {
-    draft.changes.first.flatMap { observations.wasFrozen(before: $0, in: window) ? $0.oldPrimary : nil }
+    guard let member = draft.changes.first?.oldPrimary else { return nil }
+    let hasWoken = silence.map { $0.window.to != nil && $0.isDead != true }
+    return hasWoken ?? observations.hasLostLockInStandstill(member, in: window) ? member : nil
   }
 
   /// The last line in which the DCS refuses an agent's request.

@@ -77,19 +77,20 @@ extension PhaseReader {
   }
 
   private func stall(_ change: LeadershipChange) -> Phase? {
-    guard let silence = facts.agentStall?.silence else { return nil }
+    guard let stall = facts.silence, stall.extent != .wholeMember, case let silence = stall.window else { return nil }
     let from = edge(at: silence.from, [.round])
     let to = edge(at: silence.to, .round)
     return phase(.stall, member: change.oldPrimary, from: from, to: to) {
-      "\(facts.agentName) on \(change.oldPrimary) logged nothing while PostgreSQL kept running."
+      "\(facts.agentName) on \(change.oldPrimary) logged nothing"
+        + (stall.extent == .agentOnly ? " while PostgreSQL kept running." : "; no line shows whether PostgreSQL ran.")
     }
   }
 
   private func unmanaged(_ change: LeadershipChange) -> Phase? {
-    guard let stall = facts.agentStall else { return nil }
+    guard let stall = facts.silence, stall.extent == .agentOnly else { return nil }
     let writable = facts.servers[change.oldPrimary]?.writableSpans.last { $0.from <= change.acquiredAt }
-    guard let writable, writable.window.overlaps(stall.silence) else { return nil }
-    let ends = [stall.silence.to, writable.to].compactMap { $0 }
+    guard let writable, writable.window.overlaps(stall.window) else { return nil }
+    let ends = [stall.window.to, writable.to].compactMap { $0 }
     let from = Edge(stall.start, by: stall.killed)
     let to = ends.min().map { Edge($0) }
     return phase(.unmanagedPrimary, member: change.oldPrimary, from: from, to: to) {

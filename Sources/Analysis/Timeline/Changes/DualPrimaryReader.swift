@@ -50,8 +50,9 @@ public struct DualPrimaryReader {
     guard let (oldSpan, newSpan) = spans(of: change) else { return nil }
     let end = min(oldSpan.to ?? observations.lastAt, newSpan.to ?? observations.lastAt)
     guard end.seconds(since: newSpan.from) > Slack.burst else { return nil }
+    let silence = observations.silence(ofPrimary: change.oldPrimary, around: newSpan.from)
     guard let first = signOfLife(of: change.oldPrimary, after: newSpan.from, until: end) else {
-      guard oldSpan.to == nil, observations.isLeftRunning(change.oldPrimary, at: newSpan.from) else { return nil }
+      guard oldSpan.to == nil, silence?.leavesServerRunning == true else { return nil }
       let lines = [newSpan.began, observations.agents[change.oldPrimary]?.signs.last].compactMap(\.self)
       return PrimaryOverlap(
         old: change.oldPrimary,
@@ -70,7 +71,7 @@ public struct DualPrimaryReader {
       observations.sources[proof.source]?.input != newSpan.began.flatMap { observations.sources[$0.source]?.input }
     let mayBeSkew = isApart || observations.leadership.terms.last(upTo: change.acquiredAt)?.lateBeat != nil
     let isProven = (oldSpan.to != nil || !mayBeSkew) && proof.earliest > (newSpan.began?.latest ?? newSpan.from) + doubt
-    let isFrozen = isProven && mayHaveBeenFrozen(change.oldPrimary, at: newSpan.from)
+    let isFrozen = isProven && silence.map { $0.extent != .agentOnly && $0.window.to != nil } == true
     let thaw = observations.agents[change.oldPrimary]?.signs.first(after: newSpan.from)?.at ?? proof.at
     return PrimaryOverlap(
       old: change.oldPrimary,
@@ -87,7 +88,8 @@ public struct DualPrimaryReader {
   /// How far the new leader's clock may be behind if it seems to take a lock that the old one still renewed, in seconds.
   private func clockLag(in change: LeadershipChange) -> Double {
     guard let lock = change.acquired, lock.kind == .leaderAcquired,
-      let beats = observations.agents[change.oldPrimary]?.heartbeats, var last = beats.last(upTo: lock.at) ?? beats.first, last.statedRole == .leader
+      let beats = observations.agents[change.oldPrimary]?.heartbeats,
+      var last = beats.last(upTo: lock.at) ?? beats.first, last.statedRole == .leader
     else { return 0 }
     let isPastedAfter = last.source == lock.source && !observations.directory.isMixed(change.oldPrimary)
     guard isPastedAfter || observations.clockDoubt(between: last, lock) > 0 else { return 0 }
@@ -100,21 +102,6 @@ public struct DualPrimaryReader {
     let late = last.at.seconds(since: lock.at)
     return (-PatroniDefaults.shortestLock...PatroniDefaults.longestSkew).contains(late)
       ? late + observations.timing.ttl : 0
-  }
-
-  /// Whether the member's whole host may have stood still around an instant, as nothing shows its server at work while
-  /// its agent was silent.
-  private func mayHaveBeenFrozen(_ member: String, at instant: Instant) -> Bool {
-    guard let agent = observations.agents[member], let last = agent.signs.last(upTo: instant),
-      let next = agent.signs.first(after: instant), next.folded == nil
-    else { return false }
-    // A host may freeze any time before the agent's next line is due, and then all its lines come at once.
-    let (overdue, woken) = (last.at + agent.pace.overdue, next.at - Slack.stamp)
-    guard overdue < woken else { return false }
-    let own = observations.occurrences.list(ofMember: member).within(Window(from: overdue, to: woken))
-    let written = observations.clients.writesSucceeded.within(Window(from: overdue, to: max(overdue, instant)))
-    return written.isEmpty && !own.contains { $0.role == .server && $0.hasOwnTime }
-      && !observations.occurrences.contains(.runtimeExited, member: member, in: Window(from: last.at, to: next.at))
   }
 
   /// Whether two members accepted writes at once; `excluded` needs the logs of both, with the end of the one before the

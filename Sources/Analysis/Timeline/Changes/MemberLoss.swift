@@ -6,8 +6,6 @@ public struct MemberLoss {
   private let observations: Observations
   /// The change in which another member replaced it.
   public let change: LeadershipChange?
-  /// A request that its host accepted and its agent did not answer.
-  public let unanswered: Occurrence?
   /// The end of the member's container, or of a systemd unit that runs its server.
   public let exit: Occurrence?
   /// Why Kubernetes deleted the member's pod.
@@ -52,7 +50,7 @@ public struct MemberLoss {
     .leaderRenewFailed, .cloneDataRemoved,
   ]
 
-  public var agentStall: AgentStall? { change.flatMap { observations.agentStall(of: member, around: $0.acquiredAt) } }
+  public let silence: MemberSilence?
   public var wentSilent: Bool { lastLine != nil }
   public var cameBackUnclean: Bool { uncleanStart != nil }
   public var isPod: Bool { [.kubectl, .stern, .cri].contains(framing) }
@@ -100,7 +98,7 @@ public struct MemberLoss {
         && !$0.shows(.hostAnswered)
     }
     unreachable = misses.first { !observations.shows(.peerTimeout, $0) } ?? misses.first
-    unanswered = observations.unansweredRequest(to: member, in: around)
+    silence = observations.silence(ofPrimary: member, around: change?.acquiredAt ?? outage.to ?? observations.lastAt)
     let foundDown = occurrences.first(.agentServerDown, member: member, in: around)
     serverFoundDown = foundDown
     let record = foundDown.flatMap { found in

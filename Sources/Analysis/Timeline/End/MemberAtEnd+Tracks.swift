@@ -114,7 +114,7 @@ extension MemberAtEnd {
     // Its server may log until the next heartbeat is due.
     let late = isFormer ? term.lateBeat?.advanced(bySeconds: observations.timing.round) : nil
     return lastLine?.at.seconds(since: late ?? term.from) ?? 0 > Slack.step && !observations.isLongUnseen(member)
-      || observations.isLeftRunning(member, at: term.from)
+      || observations.silence(ofPrimary: member, around: term.from)?.leavesServerRunning == true
   }
 
   /// Only a server in recovery asks another one for WAL.

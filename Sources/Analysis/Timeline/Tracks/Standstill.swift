@@ -60,18 +60,12 @@ extension Observations {
     return Standstill(after: last, until: failure.at)
   }
 
-  /// Whether the old primary's agent or its whole host stood still.
-  public func wasFrozen(before change: LeadershipChange, in window: Window) -> Bool {
-    let member = change.oldPrimary
-    if hostFreeze(of: member, around: change.acquiredAt) != nil { return true }
+  /// Whether a leader failed to renew its lock after a pause; its late loop shows that no lines are missing there.
+  public func hasLostLockInStandstill(_ member: String, in window: Window) -> Bool {
     guard let failure = occurrences.first(.leaderRenewFailed, member: member, in: window),
       let standstill = Standstill(before: failure, in: occurrences, timing: timing)
     else { return false }
-    // The late loop shows that the silence is not just lines that are missing.
-    return occurrences.contains(
-      .agentSlow,
-      member: member,
-      in: Window(from: standstill.silence.from, to: failure.at + timing.lateRound)
-    )
+    let waking = Window(from: standstill.silence.from, to: failure.at + timing.lateRound)
+    return occurrences.contains(.agentSlow, member: member, in: waking)
   }
 }

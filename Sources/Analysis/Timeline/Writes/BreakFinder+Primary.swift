@@ -66,13 +66,22 @@ extension BreakFinder {
   /// Nil unless the lines show both that the old primary was lost, and when the new one took over.
   private func loss(in change: LeadershipChange, until back: Instant?) -> LinkBreak? {
     let around = Window(from: change.acquiredAt - Slack.stamp, to: change.acquiredAt + observations.timing.ttl)
-    guard !change.isStandby, change.faultAt < change.acquiredAt, !mayHaveWorkedOn(during: change),
+    let silence = observations.silence(ofPrimary: change.oldPrimary, around: change.acquiredAt)
+    let hasWorkedOn =
+      !change.endedStream && (silence.map { $0.extent == .agentOnly } ?? isHeardAsPrimary(during: change))
+    guard !change.isStandby, change.faultAt < change.acquiredAt, !hasWorkedOn,
       observations.isLogging(change.oldPrimary) || change.isWitnessed,
       observations.isLogging(change.newPrimary, around: change.acquiredAt)
         || observations.proxies.firstUp(of: change.newPrimary, in: around) != nil
     else { return nil }
     let window = Window(from: change.faultAt, to: back)
     var loss = end(of: change.oldPrimary, in: window, by: change.faultEvidence.first, certainAt: change.acquiredAt)
+    // The outage lies between none and the length of the silence.
+    if silence?.extent == .unknown, !change.endedStream {
+      loss.basis = .presumed(.silence)
+      loss.doubt = max(loss.doubt, (back ?? change.acquiredAt).seconds(since: loss.window.from))
+      return loss
+    }
     // An agent that does not answer may be frozen beside a server that works until the proxy drops it.
     if loss.basis != .shown, let sign = loss.by, observations.shows(.peerTimeout, sign) {
       loss.doubt += ProxyTime.checks
@@ -80,19 +89,13 @@ extension BreakFinder {
     return loss
   }
 
-  /// Whether only the old primary's agent is known to have failed.
-  private func mayHaveWorkedOn(during change: LeadershipChange) -> Bool {
+  /// Whether the old primary's agent logged on beside a writable server while another member took over.
+  private func isHeardAsPrimary(during change: LeadershipChange) -> Bool {
     let old = change.oldPrimary
-    guard observations.serverState(of: old, at: change.acquiredAt).isWritable, !change.endedStream,
-      observations.hostFreeze(of: old, around: change.acquiredAt) == nil
-    else { return false }
+    guard observations.serverState(of: old, at: change.acquiredAt).isWritable else { return false }
     let beat = observations.agents[old]?.firstRound(after: change.acquiredAt)
     let claimsLock = beat.map { $0.isLeadersBeat && observations.leadership.leader(at: $0.at) != old } ?? false
-    return claimsLock
-      || observations.unansweredRequest(to: old, in: Window(from: change.faultAt, to: change.acquiredAt)) != nil
-      || observations.isLeftRunning(old, at: change.acquiredAt)
-      || observations.agentStall(of: old, around: change.acquiredAt) != nil
-      || observations.agents[old]?.track.shown(at: change.acquiredAt) == .running
+    return claimsLock || observations.agents[old]?.track.shown(at: change.acquiredAt) == .running
   }
 
   /// A server's trouble from its own line about the end of its work; else from the first sign that it did not outlive.
@@ -135,7 +138,7 @@ extension BreakFinder {
     }
     // The host has accepted the proxy's check, so only the agent may be frozen, and clients write until it is dropped.
     if loss.basis == .presumed(.silence), let sign, sign.shows(.checkAsked), sign.shows(.timedOut),
-      observations.hostFreeze(of: member, around: certainAt) == nil
+      observations.silence(ofPrimary: member, around: certainAt)?.extent != .wholeMember
     {
       loss.doubt = max(loss.doubt, min(sign.at, certainAt).seconds(since: trouble.from))
     }
@@ -162,7 +165,8 @@ extension BreakFinder {
     else { return nil }
     guard end <= certainAt else {
       let wasRunning = next.state == .stopping || next.began?.kind == .leaderDemoted
-      return wasRunning && observations.hostFreeze(of: member, around: certainAt) == nil ? next : nil
+      let extent = observations.silence(ofPrimary: member, around: certainAt)?.extent ?? .agentOnly
+      return wasRunning && extent == .agentOnly ? next : nil
     }
     let isLateExit = next.began?.kind == .runtimeExited && end > trouble + Slack.report
     return [.stopping, .recovery, .resetting].contains(next.state) || isLateExit ? next : nil
