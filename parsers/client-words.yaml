@@ -40,7 +40,7 @@ traits:
     near_misses: ['write ok']
   - trait: names_other_matter
     events: [client.succeeded, client.failed]
-    pattern: '(?i)redis|valkey|memcache|\bcache\b|kafka|rabbit|amqp|mongo|mysql|mariadb|elastic|smtp|\bs3\b|minio|gateway|upstream|https?://(?!.*\b(?:database|postgres))|send (?:\w+ )?(?:e-?)?mail|duplicate key|violates |deadlock detected|could not serialize|syntax error|exporter|scrap(?:e|ing)|^(?!.*(?:err|fail|fatal|time.?out|retry|connect)).*\b(?:idle|sleeping|nothing to do|no (?:new |more )?(?:work|jobs?|tasks?|messages)|waiting for (?:new )?(?:work|jobs?|tasks?|messages)|queue (?:is )?empty)\b|:(?:6379|3306|9092|5672|27017)\b|(?-i:\b(?:GET|HEAD) /|\[[A-Z]{4,5}\] +agent(?:\.[\w.]+)?: )'
+    pattern: '(?i)redis|valkey|memcache|\bcache\b|kafka|rabbit|amqp|mongo|mysql|mariadb|elastic|smtp|\bs3\b|minio|gateway|upstream|too many requests|https?://(?!.*\b(?:database|postgres))|send (?:\w+ )?(?:e-?)?mail|duplicate key|violates |deadlock detected|could not serialize|syntax error|exporter|scrap(?:e|ing)|^(?!.*(?:err|fail|fatal|time.?out|retry|connect)).*\b(?:idle|sleeping|nothing to do|no (?:new |more )?(?:work|jobs?|tasks?|messages)|waiting for (?:new )?(?:work|jobs?|tasks?|messages)|queue (?:is )?empty)\b|:(?:6379|3306|9092|5672|27017)\b|(?-i:\b(?:GET|HEAD) /|\[[A-Z]{4,5}\] +agent(?:\.[\w.]+)?: )'
     examples: ['[DEBUG] agent: Check status updated: check=service:shop/pg1', 'write failed: redis: connection refused', 'GET /health 200 OK', 'caller=postgres_exporter.go:731', 'queue is empty']
     near_misses: ['write failed: timeout expired', 'POST https://shop/orders: database timeout', 'write failed, sleeping']
   - trait: names_driver

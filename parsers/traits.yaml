@@ -313,9 +313,24 @@ traits:
     near_misses: ['query_wait_timeout']
   - trait: statement_error
     events: [client.write_failed, client.read_failed, client.failed]
-    pattern: 'deadlock detected|could not serialize access|duplicate key value|violates |syntax error at|due to lock timeout|value too long for|invalid input syntax|division by zero'
+    pattern: 'deadlock detected|could not serialize access|duplicate key value|violates |syntax error at|due to lock timeout|value too long for|invalid input syntax|division by zero|due to idle-in-transaction timeout'
     examples: ['deadlock detected']
     near_misses: ['server closed the connection unexpectedly']
+  - trait: own_limit
+    events: [client.write_failed, client.connect_failed]
+    pattern: 'too many connections for (?:role|database) '
+    examples: ['FATAL:  too many connections for role "shop"']
+    near_misses: ['sorry, too many clients already']
+  - trait: missing_database
+    events: [client.write_failed, client.connect_failed]
+    pattern: 'FATAL: +database "[^"]*" does not exist'
+    examples: ['FATAL:  database "shop" does not exist']
+    near_misses: ['FATAL:  the database system is starting up']
+  - trait: connection_error
+    events: [client.failed]
+    pattern: '(?i)connection refused|no route to host|connection timed out|dial tcp .*timeout'
+    examples: ['write failed: dial tcp 192.0.2.7:5000: connect: connection refused']
+    near_misses: ['write failed']
   - trait: connection_error
     events: [client.write_failed, client.connect_failed]
     field: error

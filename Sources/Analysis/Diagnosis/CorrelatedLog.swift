@@ -57,6 +57,7 @@ public struct CorrelatedLog: Sendable {
     findings =
       found + stages.objections(in: grounds, besides: found, facts, of: cluster)
       + stages.lostCommits(besides: incidents)
+      + [ClientNotes(observations: observations, writes: writes).past(besides: facts)].compactMap(\.self)
     troubles = stages.troubles(in: lines, besides: incidents, findings, risks)
     (coverage, missingLogs) = stages.coverage(by: summaries, of: incidents, facts)
   }

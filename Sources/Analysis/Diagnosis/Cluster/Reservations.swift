@@ -47,7 +47,7 @@ struct Reservations {
       unmanagedLeader, weakDCS, lostSynchrony,
       finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
       recreation, failingDisk, crashLoop, refusedReplication ?? lockedOutRole,
-      failingContact, failingClient ?? pastClientErrors, undatedFailover,
+      failingContact, failingClient ?? abandonedClient, undatedFailover,
     ].compactMap(\.self)
     // Past trouble matters only if no incident tells it.
     return (incidents.isEmpty ? listed + present + unexplained : present) + [unheardMember].compacted()
@@ -59,7 +59,7 @@ struct Reservations {
 
   /// Those that ask about trouble which has ended.
   var past: [Finding] {
-    (unexplained + [pastClientErrors, undatedFailover].compactMap(\.self)).filter { finding in
+    (unexplained + [abandonedClient, undatedFailover].compactMap(\.self)).filter { finding in
       finding.evidence.last?.at.map { observations.lastAt > $0 + Horizon.series } ?? true
     }
   }
@@ -113,7 +113,7 @@ struct Reservations {
   /// A client whose failures prove no outage, and reach the end of the log.
   var failingClient: Finding? {
     let lasting = writes.unexplained.last { end.present == nil ? writes.isUnended($0) : observations.goesOn($0) }
-    guard var question = lasting.flatMap(question(about:)) else {
+    guard var question = lasting.flatMap(notes.question) else {
       guard end.present == nil, let line = observations.untimedClientFailure else { return nil }
       return Finding(
         .openQuestion,
@@ -126,24 +126,13 @@ struct Reservations {
     return question
   }
 
-  /// Earlier failures of a client that lie in no incident.
-  private var pastClientErrors: Finding? {
-    writes.unexplained.last { run in
-      guard let last = run.last, !writes.isUnended(run) else { return false }
-      return !incidents.contains { $0.window.widened(bySeconds: ProxyTime.checks).contains(last.at) }
-        || last == writes.outages.last?.client?.failures.last
-    }.flatMap(question(about:))
+  /// A client that had written, and whose log ends in failures long before the others' do.
+  private var abandonedClient: Finding? {
+    let last = writes.outages.last?.client?.failures.last
+    return writes.unexplained.last { $0.last == last && !writes.isUnended($0) }.flatMap(notes.question)
   }
 
-  private func question(about failures: [Occurrence]) -> Finding? {
-    guard let first = failures.first, let last = failures.last else { return nil }
-    let until = observations.goesOn(failures) ? "the end of the log" : last.at.timeOfDay
-    let when = first.at == last.at ? "at" : "from \(first.at.timeOfDay) to"
-    let clause =
-      "the client \(observations.name(of: last.source)) failed \(when) \(until), and no line of the cluster "
-      + "explains all of that"
-    return finding(.openQuestion, by: last, clause)
-  }
+  private var notes: ClientNotes { ClientNotes(observations: observations, writes: writes) }
 
   private var undatedFailover: Finding? {
     observations.undatedFailover.map {

@@ -33,7 +33,8 @@ extension Observations {
     else { return nil }
     let container = name(of: last.source)
     let hasExited = lastExits.contains { $0.index > last.index && $0[.name]?.isContainer(ofSource: container) == true }
-    return hasExited || takesTurnsToEnd(last) ? nil : last
+    let isHeard = clients.answeredRuns.contains { $0.last?.source == last.source && $0.last?.index ?? -1 > last.index }
+    return hasExited || isHeard || takesTurnsToEnd(last) ? nil : last
   }
 
   /// Whether a client's lines alternate with others up to the end of their stream, so that only its clock is behind.

@@ -106,6 +106,8 @@ public enum Trouble: CaseIterable, Sendable {
   case readOnlyWrite
   case failedWrite
   case failedConnection
+  /// The server answers a client's login or statement with an error.
+  case answeredClient
   case checkTimeout
   case poolerPause
   case poolerRefusal

@@ -100,6 +100,7 @@ extension Observations {
     case .readOnlyWrite: Sign(.serverRefusedWrite)
     case .failedWrite: Sign(.clientWriteFailed, .clientFailed)
     case .failedConnection: Sign(.clientConnectFailed)
+    case .answeredClient: Sign(.clientFailed) { $0.event.isAnswerOfServer }
     case .checkTimeout: Sign(.proxyCheckFailed, .proxyServerDown) { $0.shows(.timedOut) }
     case .poolerPause: Sign(.poolerPaused)
     case .poolerRefusal: Sign(.poolerClientFailed)

@@ -8,7 +8,7 @@ struct ClientSources: Sendable {
     var by: TimedEvent
     /// Whether only its stopping with the primary suggests that it writes.
     var isPresumed = false
-    /// Whether the lines that were taken for its successes also appear while no server is primary, or a surer client fails.
+    /// Whether the lines that were taken for its successes also appear while no server is primary.
     var isContradicted = false
     /// Whether its errors name a host that no log of the cluster has.
     var namesOtherHost = false
@@ -46,21 +46,20 @@ struct ClientSources: Sendable {
     let placesBySource = Dictionary(grouping: own) { events[$0].event.source }
     let destinations = placesBySource.mapValues { hosts.destination(of: $0.map { events[$0] }) }
     let hasOwnClient = cluster.clients.isObserved || destinations.values.contains(.cluster)
-    let tests = placesBySource.compactMap { source, places -> (source: SourceID, test: ClientTest)? in
-      let lines = places.map { events[$0] }
+    for (source, places) in placesBySource {
+      guard let outsider = sources[source]?.outsider else { continue }
+      // What a failure says comes before who said it: one about another host shows nothing.
+      let elsewhere = outsider.isGiven ? [] : Set(places.filter { hosts.isAboutOtherService(events[$0].event) })
+      removed.formUnion(elsewhere)
+      let lines = places.filter { !elsewhere.contains($0) }.map { events[$0] }
       let isOthers = lines.prefix(100).contains { line in
         foreign.contains { line.event[.error]?.contains("\"\($0.withoutReplicaNumber)\"") == true }
       }
-      guard let outsider = sources[source]?.outsider, !isOthers else { return nil }
+      guard !lines.isEmpty, !isOthers else { continue }
       // The only writer of a project probably knows the cluster by an alias.
       let mayUseAlias = !hasOwnClient && outsider.use == .writes
       let destination = destinations[source].flatMap { mayUseAlias ? nil : $0 } ?? .unknown
-      return (source, ClientTest(lines, saying: outsider, to: destination, against: stops))
-    }
-    var refusals = stops.refusals
-    for peers in tests.sorted(by: { $0.test.tie > $1.test.tie }).chunked(by: { $0.test.tie == $1.test.tie }) {
-      for (source, test) in peers { clients[source] = test.client(besides: refusals) }
-      refusals += peers.filter { clients[$0.source]?.use == .writes }.flatMap(\.test.refusals)
+      clients[source] = ClientTest(lines, saying: outsider, to: destination, against: stops).client()
     }
     for (source, places) in placesBySource {
       let client = clients[source]
@@ -70,7 +69,10 @@ struct ClientSources: Sendable {
           removed.insert(place)
           continue
         }
-        events[place].event = events[place].event.meaning(kind).ofClient
+        // The server has answered, so that the way to it and the server itself work.
+        let isOwnMistake =
+          events[place].event.isAnswerOfServer && sources[source]?.outsider?.isGiven != true && !isAlone
+        events[place].event = events[place].event.meaning(isOwnMistake ? .clientFailed : kind).ofClient
       }
     }
     if !removed.isEmpty { events = events.indices.filter { !removed.contains($0) }.map { events[$0] } }
@@ -95,4 +97,11 @@ extension ClientUse {
 extension String {
   /// The service `db` for Compose's prefix `db-1`.
   var withoutReplicaNumber: Substring { hasSuffix("-1") || hasSuffix("_1") ? dropLast(2) : self[...] }
+}
+
+extension Event {
+  /// Whether a client's failure is the server's answer about a login, a role, a database or a row.
+  var isAnswerOfServer: Bool {
+    kind.isClientFailure && [Trait.statementError, .loginRefused, .ownLimit, .missingDatabase].contains(where: shows)
+  }
 }

@@ -3,11 +3,6 @@ import Model
 
 /// Tests a source that only its words make a client against the stops that the cluster shows.
 struct ClientTest {
-  /// What shows that a source's successes take the cluster's way for writes, from the weakest.
-  enum Tie: Comparable {
-    case words, driver, host
-  }
-
   /// A time without successes that has failures, or is longer than the client's usual pause.
   private struct Gap {
     var lastGood: Instant?
@@ -52,30 +47,15 @@ struct ClientTest {
     if !gap.failures.isEmpty { gaps.append(gap) }
   }
 
-  var tie: Tie {
-    if outsider.isGiven || destination == .cluster { return .host }
-    return outsider.speaksPostgres && destination != .other ? .driver : .words
-  }
-
-  /// The times in which it had worked before, and kept failing to reach the database.
-  var refusals: [Window] {
-    let attempts = lines.filter { $0.event.kind.isClientFailure && !$0.event.shows(.statementError) }.map(\.at)
-    return runs.map { Window(from: $0.failures[0], to: $0.failures.last) }.filter {
-      attempts.within($0).count >= ClientSources.fewestRetries
-    }
-  }
-
-  /// Nil for another service; `refusals` are those of the clients with a firmer tie.
-  func client(besides refusals: [Window]) -> ClientSources.Client? {
+  /// Nil for another service.
+  func client() -> ClientSources.Client? {
     var client = ClientSources.Client(use: outsider.use, by: lines.first { !$0.event.kind.isClientFailure } ?? lines[0])
     if outsider.use == .untimed { client.lastingFailure = lastingFailure }
     if outsider.isGiven { return client }
     client.namesOtherHost = destination == .other
     guard [.writes, .unclear].contains(outsider.use) else { return outsider.isTied ? client : nil }
 
-    // What succeeds while a surer client is refused takes another way, and must not end that client's outage.
-    let takesOtherWay = tie < .host && contradictions(in: refusals) > sharedFailures
-    if outsider.use == .writes, contradictions(in: stops.vacancies) > 0 || takesOtherWay {
+    if outsider.use == .writes, contradictions(in: stops.vacancies) > 0 {
       guard outsider.speaksPostgres, let failure = lines.first(where: \.event.kind.isClientFailure) else { return nil }
       (client.use, client.by, client.isContradicted) = (.errors, failure, true)
       return client
@@ -161,10 +141,14 @@ struct ClientTest {
 
   /// Whether it waits without a line for as long as the cluster takes no writes, and seldom otherwise.
   private var pausesWithCluster: Bool {
-    let closed = gaps.filter { $0.lastGood != nil && $0.firstGood != nil }
+    // Every service pauses with the whole stack, so that pause shows nothing.
+    let closed = gaps.filter { gap in
+      guard let lastGood = gap.lastGood, let end = gap.firstGood else { return false }
+      return !stops.stackStops.contains(where: Window(from: lastGood, to: end).overlaps)
+    }
     let (others, matched) = closed.partitioned(by: pausesWithOutage)
     let long = others.count { $0.firstGood ?? .undated > ($0.lastGood ?? .undated) + ClientOutage.patience(rhythm) }
-    return !matched.isEmpty && (outsider.speaksPostgres || long < matched.count)
+    return !matched.isEmpty && (outsider.speaksPostgres || long - stops.undatedRestarts < matched.count)
   }
 
   /// A reader goes on through a promotion.
@@ -204,9 +188,7 @@ struct ClientTest {
   }
 
   private func pausesWithOutage(_ gap: Gap) -> Bool {
-    guard let lastGood = gap.lastGood, let end = gap.firstGood,
-      !stops.stackStops.contains(where: Window(from: lastGood, to: end).overlaps)
-    else { return false }
+    guard let lastGood = gap.lastGood, let end = gap.firstGood else { return false }
     // A pause that begins in the middle of an outage would shorten it.
     let earlier = stops.outages.within(Window(from: lastGood - Horizon.lately, to: lastGood))
     let isLate = earlier.contains { $0.certainAt + Slack.step < lastGood && $0.end ?? lastGood > lastGood }

@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Tells by the host in a client's errors whether it connects to the cluster.
@@ -35,6 +36,24 @@ struct ClusterHosts {
       || hosts.contains { host in mayBeOwn(host) || entrances.contains { $0.isContainer(ofSource: host) } }
       ? .unknown : .other
   }
+
+  /// Whether a failure in a client's own words names a host that is not the cluster's: "cannot reach storage:9000".
+  func isAboutOtherService(_ line: Event) -> Bool {
+    guard line.kind == .clientFailed, !line.shows(.namesPostgres), !line.shows(.namesDriver) else { return false }
+    let words = line.text.prefix(400).split { $0.isWhitespace || "\"'=(),/".contains($0) }
+    let hosts = words.adjacentPairs().compactMap { lead, word -> String? in
+      let parts = word.split(separator: ":")
+      guard Self.wordsBeforeAddress.contains(lead.lowercased()), parts.count == 2, word.first?.isLetter == true,
+        let port = Int(parts[1].prefix(while: \.isNumber)), !Self.usualPorts.contains(port)
+      else { return nil }
+      return String(parts[0])
+    }
+    return !hosts.isEmpty && !hosts.contains { mayBeOwn($0) || isEntrance($0) }
+  }
+
+  private static let wordsBeforeAddress: Set = ["tcp", "to", "reach", "host", "addr", "address", "endpoint", "connect"]
+  /// Of PostgreSQL, PgBouncer, and HAProxy in Patroni's examples.
+  private static let usualPorts: Set = [5432, 5433, 6432, 5000, 5001]
 
   private func isEntrance(_ host: String) -> Bool {
     entrances.contains { $0 == host || $0.isContainer(ofSource: host) && mayBeOwn(host) }

@@ -21,8 +21,6 @@ struct ShownStops {
   /// The times in which the primary was probably lost, the only proxy or pooler had ended, or a known client could not
   /// write.
   let blockades: [Window]
-  /// The times in which a known client kept failing.
-  let refusals: [Window]
   /// The stops of the whole stack, with which every service in it pauses.
   let stackStops: [Window]
   let promotions: [Instant]
@@ -65,14 +63,11 @@ struct ShownStops {
     let exits = writes.breaks.filter { entranceStops.contains($0.disturbance) }
     let ofClients = writes.outages.compactMap(\.client)
     blockades = (lost + exits).map(inside) + ofClients.map(\.window)
-    refusals = ofClients.filter { $0.failures.count >= ClientSources.fewestRetries }.map {
-      Window(from: $0.failures[0].at, to: $0.failures.last?.at)
-    }
     stackStops = disturbances.filter { $0.kind == .stackStop }.map(\.window)
     promotions = occurrences.of(.leaderAcquired).filter { $0.reason == .lock }.map(\.at)
     opening = cluster.startup?.to.map { Window(from: $0 - ProxyTime.reconnection - Slack.step, to: $0) }
     logEnd = end
-    undatedRestarts = cluster.proxies.undated.restarts.count
+    undatedRestarts = max(0, cluster.proxies.undated.restarts.count - cluster.stackStops.count)
     showsReturn = occurrences.contains(.leaderAcquired, .serverReady, .proxyStarting, .proxyServerUp, .poolerStarting)
   }
 

@@ -85,15 +85,20 @@ public struct ClientHistory: Sendable {
 
   /// The runs of failures of clients that log no writes, which have no ends of their own.
   let errorRuns: [[Occurrence]]
+  /// The runs of errors with which a server answered a client's own mistake; they are no outage.
+  let answeredRuns: [[Occurrence]]
   let outsiders: ClientSources
   /// The times in which lines of successful writes are missing, in order.
   let omissions: [Window]
 
   init(_ occurrences: Occurrences, outsiders: ClientSources, startup: Window?, logEnd: Instant, coverage: LogCoverage) {
     self.outsiders = outsiders
-    errorRuns = Dictionary(grouping: occurrences.of(.clientFailed), by: \.source).values.flatMap(\.runs).sorted {
-      $0[0].index < $1[0].index
+    func runs(of failures: [Occurrence]) -> [[Occurrence]] {
+      Dictionary(grouping: failures, by: \.source).values.flatMap(\.runs).sorted { $0[0].index < $1[0].index }
     }
+    let failures = occurrences.of(.clientFailed)
+    errorRuns = runs(of: failures.filter { !$0.event.isAnswerOfServer })
+    answeredRuns = runs(of: failures.filter(\.event.isAnswerOfServer))
     writesSucceeded = occurrences.of(.clientWriteSucceeded)
     writesFailed = occurrences.of(.clientWriteFailed)
     readsSucceeded = occurrences.of(.clientReadSucceeded)

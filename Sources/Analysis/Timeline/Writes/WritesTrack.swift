@@ -139,6 +139,7 @@ package struct WritesTrack: Sendable {
       \.failures
     )
     for run in observations.clients.errorRuns.flatMap(parts) { add(run) }
+    unexplained += observations.clients.answeredRuns.filter { $0.lineCount > 2 }
     merge()
   }
 
@@ -158,7 +159,12 @@ package struct WritesTrack: Sendable {
   private mutating func add(_ run: [Occurrence]) {
     let span = Window(from: run[0].at, to: run[run.count - 1].at)
     let isUnclear = observations.clients.outsiders.clients[run[0].source]?.use == .unclear
-    let isStarting = observations.startup?.contains(span.to ?? span.from) ?? false
+    let hadWorked = observations.occurrences.first(
+      Sign(.clientSucceeded) { $0.source == run[0].source },
+      member: nil,
+      in: .upTo(span.from)
+    )
+    let isStarting = hadWorked == nil && observations.startup?.contains(span.to ?? span.from) == true
     let takeover = observations.occurrences.first(.leaderAcquired, in: span.widened(bySeconds: Slack.step))
     // Without the logs of servers and proxies, no link is seen to break in a quick change of the leader.
     if let takeover, !isUnclear, run.count > 1,
@@ -188,7 +194,12 @@ package struct WritesTrack: Sendable {
     // The log may end before a client that has lost its connection has tried again.
     let isFresh = observations.lastAt < last.at + ClientTime.timeout && run.contains { $0.shows(.connectionError) }
     let isTelling = run.count > 2 || isFresh || isUnclear && observations.isLastAttempt(last)
-    guard !isOver, !isStarting, isTelling, !observations.clients.wouldShow(span) else { return }
+    guard !isOver, !isStarting, isTelling else { return }
+    // One client's failures are no outage while another one writes.
+    guard !observations.clients.wouldShow(span) else {
+      if near.isEmpty, run.count > 2 { unexplained.append(run) }
+      return
+    }
     let mayUseOtherHost = observations.clients.outsiders.clients[last.source]?.namesOtherHost == true
     let showsOutage = near.isEmpty ? !mayUseOtherHost && isOutage(run, during: span) : isWithin
     guard !isUnclear, showsOutage else { return unexplained.append(run) }

@@ -50,6 +50,12 @@ struct ClientAttempts {
       outsider?.speaksPostgres = speaksPostgres || best?.isOfBenchmark == true
     }
     guard let best else {
+      // Whatever it is, a log that ends in failures to connect rules out an all-clear.
+      let unconnected = own.filter { $0.shows(.connectionError) && $0.time != nil }
+      if errors.isEmpty, given == nil, unconnected.count > 2 {
+        (kept, outsider) = (unconnected, Outsider(.unclear, isTied: false))
+        return
+      }
       let isTimed = errors.count { $0.time != nil } * 2 > errors.count
       let untimed = lines.filter { line in
         guard line.isSuccess, line.time == nil else { return false }
@@ -60,6 +66,7 @@ struct ClientAttempts {
       kept =
         isTimed
         ? errors + lines.filter { $0.kind != .clientSucceeded && $0.isSuccess }
+          + Self.lastTotal(in: lines, after: errors)
         : errors + untimed + (untimed.isEmpty ? [] : own)
       let isReader = given.map { $0 == .reads } ?? name.contains(.saysRead)
       let isMonitor = errors.contains { $0.kind == .clientWriteFailed && $0.component.name == "monitor" }
@@ -84,6 +91,13 @@ struct ClientAttempts {
     let isNamed = best.lines[0].shows(.namesPostgres)
     let isOthers = !isTied && failed.count > errors.count + own.count * 2
     outsider = Outsider(given ?? (isOthers ? .unrelated : use), isTied: isTied || isNamed || isBare)
+  }
+
+  /// A total that has grown twice since the last error shows that the errors are over.
+  private static func lastTotal(in lines: [Event], after errors: [Event]) -> [Event] {
+    let later = lines.suffix { $0.arrival > errors.last?.arrival ?? .max }
+    let totals = later.filter { $0.kind == .clientSucceeded && $0.shows(.goodTotal) && $0.time != nil }
+    return totals.count > 1 ? Array(totals.suffix(1)) : []
   }
 
   /// One line for each failed attempt; a failure in the client's own words counts only where a success is missing.

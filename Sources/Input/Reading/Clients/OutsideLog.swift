@@ -35,6 +35,8 @@ final class OutsideLog {
   private var (errors, failures) = (AttemptCounter(), AttemptCounter())
   /// Lines in the words of a driver or of psql.
   private var answers = 0
+  /// Lines in its own words about a connection that failed.
+  private var refusedConnections = 0
   private var isFailing = false
   private var lastResumed: Int64 = 0
   private var review: (lines: Int, words: Int, since: Int64?) = (0, 0, nil)
@@ -143,6 +145,8 @@ final class OutsideLog {
     guard !record.hasFailed, !isIndented, case let reading = dated(line) else { return nil }
     record.hasFailed = record.stamp != nil
     if let time = reading.time, series.values.contains(where: { $0.isOverdue(at: time) }) { shape.isClient = true }
+    if traits[.connectionError] != nil, traits[.namesOtherMatter] == nil { refusedConnections += 1 }
+    shape.isClient = shape.isClient || refusedConnections >= Self.proof
     return failures.begins(template, at: reading.time) ? (.clientFailed, reading, nil) : nil
   }
 
