@@ -91,7 +91,9 @@ extension TimeResolver {
     let gap = max(span.lower - printed.upper, printed.lower - span.upper)
     // A log that goes on where others end is a further piece, as of logs that are rotated every hour.
     let isNext = group.missing == .nothing && (0..<900_000).contains(gap)
-    let offsets = group.isOpen && !isNext && usual == nil ? ZoneVotes.zones : [usual ?? 0]
+    // That a pasted block would lie within the others' times in some zone shows nothing: it may be of any hour.
+    let offsets =
+      group.isOpen && !isNext && usual == nil ? (isBlock(group) ? preferred : ZoneVotes.zones) : [usual ?? 0]
     let placings = offsets.map { bestPlacing(of: group, offset: $0, over: span, lasting: duration, beside: others) }
     guard var best = placings.first(where: { $0.offset == usual ?? 0 }) else { return }
     for offset in preferred {
@@ -119,6 +121,13 @@ extension TimeResolver {
       groups[index].isDateGuessed = true
     }
     settle(index, offsets: [best.offset], origin: origin, startingPoint: best.start)
+  }
+
+  /// Whether its lines share a file with others, and no prefix tells that a collector put them there.
+  private func isBlock(_ group: StampGroup) -> Bool {
+    let source = table.sources[group.source]
+    return source.framing == .plain
+      && groups.contains { $0.source != group.source && table.sources[$0.source].input == source.input }
   }
 
   /// Whether a client's longest interruption holds a promotion; its short log lies within a long one in many zones.

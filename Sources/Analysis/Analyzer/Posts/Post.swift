@@ -16,8 +16,8 @@ struct Post {
     var part: Part
     /// Nil for a line that a collector wrote, which is part of a log in any case.
     fileprivate let path: String?
-    /// Whether an agent calls itself by its name.
-    fileprivate var namesWriter = false
+    /// The name by which an agent calls itself in it.
+    fileprivate var writer: String?
     fileprivate var loose: LooseRecord?
     fileprivate var isFenced = false
 
@@ -57,7 +57,7 @@ struct Post {
             text: text,
             part: isRecord ? .record : text.allSatisfy(\.isWhitespace) ? .empty : .other,
             path: source?.path,
-            namesWriter: found?.fields[.name] != nil,
+            writer: found?.fields[.name],
             loose: loose
           )
         )
@@ -66,6 +66,7 @@ struct Post {
     for (_, file) in lines.indices.filter({ lines[$0].path != nil }).chunked(on: { lines[$0].path }) {
       cut(Array(file))
       separateNodes(in: Array(file))
+      separateWriters(in: Array(file))
     }
     rewrite(&batches)
   }
@@ -104,13 +105,32 @@ struct Post {
         blocks.append((role, Array(run)))
       }
     }
-    let named = Set(blocks.filter { $0.lines.contains { lines[$0].namesWriter } }.map(\.role))
+    let named = Set(blocks.filter { $0.lines.contains { lines[$0].writer != nil } }.map(\.role))
     guard Set(blocks.compactMap(\.role)).count > 1, !named.contains(nil) else { return }
     for case (let role?, let block) in blocks where !named.contains(role) {
       guard var own = sources[lines[block[0]].source], !own.isNamedByPrefix else { continue }
       (own.name, own.isNamedByPrefix) = (role, true)
       if !sources.contains(own) { sources.append(own) }
       for index in block { lines[index].source = SourceID(sources.firstIndex(of: own) ?? 0) }
+    }
+  }
+
+  /// A fence, a heading or a prompt begins a block, and a block has one writer.
+  ///
+  /// If a block names none or several, the lines stay one stream, in which only their contents show a writer.
+  private mutating func separateWriters(in file: [Int]) {
+    guard let shared = file.first.map({ lines[$0].source }), sources[shared]?.isNamedByPrefix == false else { return }
+    let blocks = file.filter { lines[$0].source == shared }.split { lines[$0].part == .prose || lines[$0].isPrompt }
+      .filter { $0.contains { lines[$0].part == .record } }
+    let writers = blocks.compactMap { Set($0.compactMap { lines[$0].writer }).only }
+    guard writers.count == blocks.count, Set(writers).count > 1, let source = sources[shared] else { return }
+    var sourceOfWriter = [writers[0]: shared]
+    for (block, writer) in zip(blocks, writers) {
+      if sourceOfWriter[writer] == nil {
+        sourceOfWriter[writer] = SourceID(sources.count)
+        sources.append(source)
+      }
+      for index in block { lines[index].source = sourceOfWriter[writer] ?? shared }
     }
   }
 
@@ -207,6 +227,16 @@ extension Post.Line {
       || Self.proxyWords.contains(bare.prefix { !$0.isWhitespace })
   }
 
+  /// As in `[root@db1 ~]# journalctl` or `$ tail patroni.log`.
+  fileprivate var isPrompt: Bool {
+    let head = bare.prefix(80)
+    return part == .other
+      && (head.hasPrefix("$ ") || head.contains("@") && ["# ", "$ "].contains(where: head.contains))
+  }
+
+  /// Without what it quotes between backticks.
+  private var ownWords: String { text.split(separator: "`", omittingEmptySubsequences: false).striding(by: 2).joined() }
+
   fileprivate var isMarkup: Bool {
     isFence || !isFenced && ["##", "**", "- [", "<details", "</details", "<summary"].contains(where: bare.hasPrefix)
   }
@@ -215,7 +245,8 @@ extension Post.Line {
   fileprivate var isSentence: Bool {
     let words = bare.trimmingPrefix { "-*> ".contains($0) }.split(separator: " ")
     guard !isFenced, let first = words.first, first.first?.isLetter == true,
-      !first.contains(where: "=:[(|".contains) || words.count == 1, !ErrorWords.occur(in: text.utf8.span)
+      !first.contains(where: "=:[(|".contains) || words.count == 1, case let own = ownWords,
+      !ErrorWords.occur(in: own.utf8.span)
     else { return false }
     let plain = words.count { $0.trimming(while: \.isPunctuation).allSatisfy(\.isLetter) }
     return plain * 2 >= words.count && (first.first?.isUppercase == true || bare.hasSuffix(":"))

@@ -87,6 +87,10 @@ struct LineWriters {
       default:
         if [.upstream, .leader].contains(line.event.statedRole) { writers[index] = writers[index] ?? leader }
       }
+      // "Lock owner: pg2; I am pg1" after pg1 has given up the lock shows its successor.
+      if line.event.kind == .agentLockOwner, line.agentName == leader, let owner = line.event[.leader], hasLeft {
+        claimant = claimant ?? (members.contains(owner) ? owner : nil)
+      }
       if let claimant, claimant != leader { (leader, former, hasLeft) = (claimant, leader ?? former, false) }
       leaders.append(leader)
     }

@@ -62,7 +62,10 @@ struct LeadWitnesses {
   /// Whether its own agent tells a moment later that the member has taken the lock.
   func isOutranked(_ line: Occurrence, about member: String) -> Bool {
     let next = occurrences.first(.leaderAcquired, member: member, in: Window(from: line.at, to: line.at + Slack.step))
-    return next?.index ?? -1 > line.index
+    guard let next, next.index > line.index else { return false }
+    // If the member found the lock free in between, the line is about its term before.
+    let reads = occurrences.of(.agentLockOwner, member: member, in: Window(from: line.at + Slack.stamp, to: next.at))
+    return !reads.contains { $0[.leader] == nil }
   }
 
   /// Whether the member's own agent follows a leader in its next round after a line, and did not lead before it.

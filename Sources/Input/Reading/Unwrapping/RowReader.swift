@@ -56,7 +56,11 @@ struct RowReader {
   /// Column 0 has the line, and the others the fields of its prefix.
   private func readLines(_ text: [UInt8], _ patterns: [LinePattern], _ visit: Visitor) {
     var (stamps, cells) = (StampReader(), [Cell]())
-    for line in text.lines where !line.isEmpty {
+    for whole in text.lines where !whole.isEmpty {
+      // The opening mark of inline code goes with the prefix.
+      let isCode =
+        whole.count > 1 && [whole.lowerBound, whole.upperBound - 1].allSatisfy { text[$0] == UInt8(ascii: "`") }
+      let line = isCode ? whole.dropLast() : whole
       // A line without a pattern is a continuation, or prose.
       cells.removeAll(keepingCapacity: true)
       cells.append(Cell(column: 0, text: line))
