@@ -987,11 +987,12 @@ messages:
     origin: systemd
     headless: true
     # Older systemd prints only the unit's description, here and in the next four messages.
-    pattern: 'Started Runners to orchestrate a high-availability PostgreSQL'
+    pattern: 'Started (?:Runners to orchestrate a high-availability PostgreSQL|Patroni instance )'
     event: runtime.state_changed
     set: {name: patroni, state: started}
     examples:
       - {line: 'Started Runners to orchestrate a high-availability PostgreSQL.', fields: {name: patroni, state: started}}
+      - {line: 'Started Patroni instance 16-main.', fields: {name: patroni, state: started}}
   - id: unit_started_etcd
     meaning: systemd started etcd.
     versions: "<=248"
@@ -1049,11 +1050,12 @@ messages:
     origin: systemd
     headless: true
     # Older systemd prints only the unit's description, here and in the next four messages.
-    pattern: 'Starting Runners to orchestrate a high-availability PostgreSQL'
+    pattern: 'Starting (?:Runners to orchestrate a high-availability PostgreSQL|Patroni instance )'
     event: runtime.state_changed
     set: {name: patroni, state: starting}
     examples:
       - {line: 'Starting Runners to orchestrate a high-availability PostgreSQL...', fields: {name: patroni, state: starting}}
+      - {line: 'Starting Patroni instance 16-main...', fields: {name: patroni, state: starting}}
   - id: unit_starting_etcd
     meaning: systemd is starting etcd.
     versions: "<=248"
@@ -1111,11 +1113,12 @@ messages:
     origin: systemd
     headless: true
     # Older systemd prints only the unit's description, here and in the next four messages.
-    pattern: 'Stopping Runners to orchestrate a high-availability PostgreSQL'
+    pattern: 'Stopping (?:Runners to orchestrate a high-availability PostgreSQL|Patroni instance )'
     event: runtime.state_changed
     set: {name: patroni, state: stopping}
     examples:
       - {line: 'Stopping Runners to orchestrate a high-availability PostgreSQL...', fields: {name: patroni, state: stopping}}
+      - {line: 'Stopping Patroni instance 16-main...', fields: {name: patroni, state: stopping}}
   - id: unit_stopping_etcd
     meaning: systemd is stopping etcd.
     versions: "<=248"
@@ -1173,11 +1176,12 @@ messages:
     origin: systemd
     headless: true
     # Older systemd prints only the unit's description, here and in the next four messages.
-    pattern: 'Stopped Runners to orchestrate a high-availability PostgreSQL'
+    pattern: 'Stopped (?:Runners to orchestrate a high-availability PostgreSQL|Patroni instance )'
     event: runtime.state_changed
     set: {name: patroni, state: stopped}
     examples:
       - {line: 'Stopped Runners to orchestrate a high-availability PostgreSQL.', fields: {name: patroni, state: stopped}}
+      - {line: 'Stopped Patroni instance 16-main.', fields: {name: patroni, state: stopped}}
   - id: unit_stopped_etcd
     meaning: systemd stopped etcd.
     versions: "<=248"

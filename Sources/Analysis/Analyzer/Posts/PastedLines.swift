@@ -10,14 +10,18 @@ struct PastedLines {
   private var count = 0
 
   private static let most = 20
+  /// Up to so many are searched for a message that repeats.
+  private static let mostSearched = 500
   /// Of a longer paste, only warnings and errors are explained.
   private static let shown = 3
   private static let longestText = 8192
 
   mutating func consume(_ batch: LineBatch) {
-    guard count <= Self.most, case let more = batch.lines.count(where: { $0.length > 0 }), more > 0 else { return }
+    guard count <= Self.mostSearched, case let more = batch.lines.count(where: { $0.length > 0 }), more > 0 else {
+      return
+    }
     count += more
-    batches = count <= Self.most ? batches + [batch] : []
+    batches = count <= Self.mostSearched ? batches + [batch] : []
   }
 
   /// Adds the meanings to a report that would otherwise say nothing about the lines.
@@ -25,8 +29,13 @@ struct PastedLines {
     let report = result.report
     guard !batches.isEmpty, options.since == nil, options.until == nil, report.verdict.status == .unknown,
       report.incidents.isEmpty, report.notable.isEmpty,
-      report.findings.allSatisfy({ $0.code == .missingSource })
+      report.findings.allSatisfy({ [.missingSource, .partialView].contains($0.code) })
     else { return }
+    if let unknown = commonestUnknown(catalogue, sources: result.sources) {
+      result.report.notable = [unknown]
+      return
+    }
+    guard count <= Self.most, !report.findings.contains(where: { $0.code == .partialView }) else { return }
     let lines = chronology(of: events(catalogue), readings: [], sources: result.sources, options: options.clocks).events
     let asked = lines.filter { count <= Self.shown || $0.event.level ?? .info >= .warning }
     result.report.notable = asked.map(\.event.message).distinct.prefix(Self.shown).compactMap { message in
@@ -46,6 +55,31 @@ struct PastedLines {
         )
       }
     }
+  }
+
+  /// The message that no parser knows, if a third of the lines or more have it.
+  private func commonestUnknown(_ catalogue: ParserCatalogue, sources: [Source]) -> Notable? {
+    var explainer = LineExplainer(catalogue: catalogue)
+    var unknown: [UInt64: (first: Evidence, count: Int)] = [:]
+    for batch in batches {
+      for record in batch.lines where record.source >= 0 && record.length > 0 {
+        let text = String(decoding: batch.bytes[record.range].prefix(Self.longestText), as: UTF8.self)
+        guard explainer.explain(text).first?.message == nil, let source = sources[SourceID(Int(record.source))],
+          source.outsider == nil
+        else { continue }
+        let line = Evidence(source: source.name, line: Int(record.number), at: nil, text: text)
+        unknown[text.wording, default: (line, 0)].count += 1
+      }
+    }
+    guard let most = unknown.values.max(by: { ($0.count, $1.first.line) < ($1.count, $0.first.line) }),
+      most.count >= max(3, count / 3)
+    else { return nil }
+    return Notable(
+      evidence: most.first,
+      count: most.count,
+      severity: .warning,
+      meaning: "A message that no parser knows keeps repeating."
+    )
   }
 
   /// Also for messages that give no event otherwise, so that their times can be resolved.

@@ -74,7 +74,10 @@ public struct ClusterListing {
 
   /// A member on which nobody can rely, or the lack of automatic failover; nil if the listing shows neither.
   public var weakness: String? {
-    troubles.first?.text ?? missing.flatMap { isLatest ? "\($0) is no longer listed" : nil }
+    let texts = troubles.prefix(2).map(\.text)
+    return (texts.isEmpty ? nil : texts.joined(separator: ", and ")) ?? missing.flatMap {
+      isLatest ? "\($0) is no longer listed" : nil
+    }
       ?? (isLatest && isPaused ? "maintenance mode is on: no standby takes over automatically" : nil)
   }
 

@@ -10,7 +10,25 @@ extension Observations {
   func isExpected(_ line: Occurrence, isEntranceClosed: Bool) -> Bool {
     isOfNewData(line) || isOvercome(line) || proxies.isForeign(line) || line.isOfOtherService
       || isOfStartup(line) && !(isEntranceClosed && line.role == .pooler)
-      || isEndOfJob(line) || isOutdated(line)
+      || isEndOfJob(line) || isOutdated(line) || isPartOfProcedure(line)
+  }
+
+  /// Whether a shutdown or a rejoin accounts for a line that would tell of a crash by itself.
+  private func isPartOfProcedure(_ line: Occurrence) -> Bool {
+    switch line.kind {
+    case .serverEndedSession where line.reason == .crash:
+      // Before version 14, an immediate shutdown ends sessions "because of crash of another server process".
+      let before = Window(from: line.at - Slack.report, to: line.at)
+      return occurrences.last(.serverShutdownRequested, member: line.member, in: before)?.mode == .immediate
+    case .agentServerDown:
+      // Patroni logs "Postgresql is not running" in every round of a rewind, a copy or a crash recovery.
+      let round = Window(from: line.at, to: line.at + Slack.step)
+      let recovery = occurrences.first(.serverCrashRecovery, member: line.member, in: round)
+      return occurrences.contains(.rewindStarted, .cloneStarted, member: line.member, in: round)
+        || recovery?.reason == .singleUser
+    default:
+      return false
+    }
   }
 
   /// Which backend some lines left without a server, and until when, as further sentences.
