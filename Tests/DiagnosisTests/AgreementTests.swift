@@ -1,5 +1,6 @@
 import Analyzer
 import Model
+import State
 import TestSupport
 import Testing
 
@@ -77,7 +78,9 @@ extension Report {
       times.ranges.filter { $0.count > 1000 }.map { "\($0.count) ms without writes only in the \(place)" }
     }
     let isClear = [.healthy, .recovered].contains(verdict.status)
-    if let writes = last(.writes), writes.to == end, writes.value == "fail" ? isClear : verdict.status == .outage {
+    // Two primaries are an outage although both accept writes.
+    let isOutage = verdict.status == .outage && !incidents.contains(where: \.hasSecondPrimary)
+    if let writes = last(.writes), writes.to == end, writes.value == "fail" ? isClear : isOutage {
       found.append("\(verdict.status), but writes \(writes.value ?? "")")
     }
     if isClear,

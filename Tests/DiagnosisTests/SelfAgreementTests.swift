@@ -33,6 +33,10 @@ struct SelfAgreementTests {
     var repaired = broken
     for index in repaired.cluster.members.indices { repaired.cluster.members[index].stateAtEnd = .streaming }
     #expect(repaired.contradictions.contains("pg1 is well, but reinit_member is advised"))
+    var sure = try SavedLog(#require(Scenario.all.first { $0.title.hasPrefix("The end of a slow promotion") })).result()
+      .report
+    sure.verdict.headline = sure.verdict.headline.replacing("probably ", with: "")
+    #expect(sure.contradictions.contains("only the screen says that writes probably work"))
     var untold = broken
     (untold.timelineOutsideIncidents, untold.incidents) = (broken.incidents.flatMap(\.timeline), [])
     #expect(untold.contradictions.contains("no incident, but pg2 starts timeline 3"))
@@ -68,7 +72,7 @@ struct SelfAgreementTests {
 extension Report {
   var contradictions: [String] {
     harmBesideAllClear + repairsOfWellMembers + untoldLandmarks + untoldOutages + writesInBreaks + differencesOfFormats
-      + missingCopies + stoppedButHeard + phasesBeyondTheirEnd
+      + missingCopies + stoppedButHeard + phasesBeyondTheirEnd + commitsInOutages + surerFormats
   }
 
   private static let replacements: [RemedyCode] = [
@@ -151,6 +155,28 @@ extension Report {
       return incident.impact.writeOutages.filter { $0.observedBy == .client && $0.maximum != nil }.compactMap(\.to)
         .filter { $0 > stop.at + 2 && $0 < elected - 2 }.map { _ in "writes work again without a primary" }
     }
+  }
+
+  /// A commit that a standby has replayed shows that writes worked at that time.
+  private var commitsInOutages: [String] {
+    incidents.flatMap { incident -> [String] in
+      let commits = incident.timeline.compactMap { row in
+        row.evidence.text.firstMatch(of: /last completed transaction was at log time (\S+) (\S+)\+00/)
+          .flatMap { Instant(rfc3339: "\($0.1)T\($0.2)Z") }
+      }
+      // One client may fail while others write, and an outage that may last 0 s claims nothing.
+      let outages = incident.impact.writeOutages.filter { $0.observedBy != .client && $0.minimum ?? 0 > 0 }
+      return outages.filter { outage in
+        guard let end = outage.to, let least = outage.minimum else { return false }
+        return commits.contains { $0 > end - least + 2 && $0 < end - 2 }
+      }.map { _ in "an outage contains a replayed commit" }
+    }
+  }
+
+  private var surerFormats: [String] {
+    let screen = terminal(self, options: TerminalOptions(width: 2000, isBrief: true))
+    let isSurer = screen.contains("Writes probably work") && verdict.headline.contains("Writes work")
+    return isSurer ? ["only the screen says that writes probably work"] : []
   }
 
   private var datedRows: [TimelineEntry] {

@@ -61,7 +61,16 @@ package struct EndState: Sendable {
   var service: String {
     guard doWritesWork else { return "The standby cluster is replicating" }
     let leader = members.first { $0.part == .leader && $0.isNamed }.map { " on \($0.name)" } ?? ""
-    return (writes?.basis == .shown ? "Writes work" : "Writes probably work") + leader
+    return working + leader
+  }
+
+  /// The only words for writes that work.
+  var working: String { writes?.basis == .shown ? "Writes work" : "Writes probably work" }
+
+  /// A member besides the leader whose server still accepts writes.
+  var secondPrimary: MemberEnd? {
+    guard members.contains(where: { $0.part == .leader && $0.server?.current == .primary }) else { return nil }
+    return members.first { $0.condition == .primary && $0.server?.current == .primary }
   }
 
   /// For each member on which a failover could not rely, why; a summary can follow "but".

@@ -11,13 +11,20 @@ struct Decision {
   /// The most serious objection; nil for an all-clear.
   let headline: Objection?
 
+  /// The incident in which a second primary arose that may still commit.
+  let split: Incident?
+
   init(on report: Report, _ grounds: Grounds) {
     let writes = grounds.end.flatMap { $0.isAtWork ? .work : $0.writes?.current }
     let objections = LogRequirement.objections(to: report, grounds)
     headline = objections.first
     let condition = headline?.outdatesOthers == true ? .notCovered : objections.map(\.condition).max() ?? .well
+    // Writes that go to a second primary will be lost.
+    let hasTwoPrimaries = grounds.end?.present == nil && grounds.end?.secondPrimary != nil
+    // Without an incident that shows how they parted, the two may lead different clusters.
+    split = hasTwoPrimaries ? report.incidents.last(where: \.hasSecondPrimary) : nil
     status =
-      switch (writes, condition) {
+      switch (split == nil ? writes : .fail, condition) {
       case (.fail, _): .outage
       case (.work, .wrong), (nil, .wrong): .degraded
       case (.work, .notCovered), (nil, .notCovered), (nil, .well): .unknown

@@ -28,6 +28,10 @@ extension Verdict {
       }
       return Wording(risk.summary.capitalised).titled(by: risk.evidence)
     }
+    if let incident = decision.split {
+      let danger = "Two members may both accept writes, and those of one will be discarded"
+      return Wording(danger, because: incident).explained()
+    }
     let words = VerdictWords(report: report, grounds: grounds, end: end)
     return decision.headline.map(words.words) ?? words.allClear
   }

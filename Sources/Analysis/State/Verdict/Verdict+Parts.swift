@@ -48,6 +48,11 @@ extension Finding {
 }
 
 extension Incident {
+  /// Whether two members may both commit at the end of the log.
+  package var hasSecondPrimary: Bool {
+    status != .resolved && phases.contains { $0.name == .dualPrimary && $0.to == nil }
+  }
+
   package var isShortageOfStandby: Bool { kind == .saturation && ![nil, oldPrimary].contains(rootCause.member) }
 
   /// Whether the log shows writes failing at its end; a mere lack of successful writes does not count.

@@ -42,14 +42,14 @@ extension VerdictWords {
 
   /// Harm to the data outlasts an incident, so then it is never "all is well".
   private func recovery(after last: Incident) -> String {
-    if let diskDoubt { return "Writes work after \(count), but the log does not show \(diskDoubt)" }
+    if let diskDoubt { return "\(end.working) after \(count), but the log does not show \(diskDoubt)" }
     guard end.isHeard else {
-      return "Writes work after \(count). Whether all members are back, only their own logs show"
+      return "\(end.working) after \(count). Whether all members are back, only their own logs show"
     }
     let worst =
       report.incidents.last(where: \.impact.isDataHarmed) ?? report.incidents.last(where: \.impact.isLossSuspected)
     return worst.map {
-      "Writes work again after \(count), the worst: \($0.title)"
+      "\(end.working) again after \(count), the worst: \($0.title)"
     }
       ?? "All is well again after \(count), the last: \(last.title)"
   }

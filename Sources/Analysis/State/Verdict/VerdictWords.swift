@@ -24,7 +24,7 @@ struct VerdictWords {
     case .unasked: Wording("Not all is known: \(end.present?.unasked.first ?? "").")
     case .unendedOutage(let incident): Wording(after: incident, "No line shows that clients can write again.")
     case .unseenChange(let old, let new): Wording("The leader was \(old) and is \(new), but \(silence ?? "").")
-    case .absent(let member): Wording("Writes work again, but no line shows that \(member) is back.")
+    case .absent(let member): Wording("\(end.working) again, but no line shows that \(member) is back.")
     case .incompleteInput: Wording("The lines that arrived show no open trouble, but \(grounds.whyIncomplete ?? "").")
     }
   }
@@ -61,7 +61,7 @@ struct VerdictWords {
       let isFailsafe = incident.phases.contains { $0.name == .failsafe && $0.to == nil }
       let service =
         "\(end.service), but \(isFailsafe ? "only in failsafe mode: it cannot reach the DCS" : "the incident is not over")."
-      return Wording("Writes work, but the incident is not over", because: incident).titled(service)
+      return Wording("\(end.working), but the incident is not over", because: incident).titled(service)
         .explained(service: service)
     }
     let lasts = incident.impact.writeOutage.map { $0.to == nil } ?? false
@@ -90,7 +90,7 @@ struct VerdictWords {
     let lack = Lack(after: incident, in: report.cluster, end)
     func clause(_ broken: String) -> String {
       switch writes {
-      case .work: "Writes work, but \(broken)"
+      case .work: "\(end.working), but \(broken)"
       case .fail: "Writes fail at the end of the log, and \(broken)"
       case nil where end.isLeaderUnlisted: "No leader is listed, and \(broken)"
       case nil:
@@ -132,7 +132,7 @@ struct VerdictWords {
     }
     let isOfClient = finding == grounds.failingClient
     let work =
-      end.doWritesWork ? (isOfClient ? "A primary is running" : "Writes work") : "The standby cluster is replicating"
+      end.doWritesWork ? (isOfClient ? "A primary is running" : end.working) : "The standby cluster is replicating"
     let quiet = finding.code == .partialView || !end.isAtWork ? calm : work
     let opening = grounds.incidents.isEmpty ? quiet : "\(work) after \(count)"
     return Wording("\(opening), but \(finding.summary)")
@@ -168,6 +168,8 @@ struct VerdictWords {
       Wording("\(calm), but \(clause).").titled("Writes may not work: \(clause).")
     case .silence(let clause): Wording("\(calm), but \(clause).")
     case .aside(let sentences): Wording(sentences)
+    case .unfinished(let clause) where clause == end.leaderTask && !report.notable.contains { $0.cause == true }:
+      Wording("\(unproven): \(clause).").titled(clause + ".", doubts: [Verdict.writesDoubt])
     case .unfinished(let clause): report.withoutState("\(unproven): \(clause).")
     case .missingLog(let member):
       report.withoutState(unproven + (member.map { "; \($0)'s own log would show that" } ?? "") + ".")

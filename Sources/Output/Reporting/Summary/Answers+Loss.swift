@@ -1,3 +1,4 @@
+import Diagnosis
 import Model
 
 /// The answer to "Data lost?".
@@ -9,7 +10,8 @@ extension Answers {
     // A plain "no" from the log needs its proof only in the full report.
     let isPlainNo = isBrief && lost.verdict == .none && lost.scope != nil && incident.status != .ongoing && !isRead
     var parts = [
-      verdict(in: incident, besideTitle: besideTitle), isPlainNo || besideTitle && lost.isBlank ? "" : lost.explanation,
+      verdict(in: incident, besideTitle: besideTitle, isAlone: isPlainNo),
+      isPlainNo || besideTitle && lost.isBlank ? "" : lost.explanation,
     ]
     // A count says more, and the explanation of a loss that is only possible already mentions this WAL.
     let isSizeNews = lost.ofLoggedClients == nil && !isRead && (lost.verdict != .possible || lost.upper != nil)
@@ -30,8 +32,10 @@ extension Answers {
     return parts.filter { !$0.isEmpty }.joined(separator: " ")
   }
 
-  private static func verdict(in incident: Incident, besideTitle: Bool) -> String {
+  /// `isAlone` says that the explanation, which names the premises, does not follow.
+  private static func verdict(in incident: Incident, besideTitle: Bool, isAlone: Bool) -> String {
     let lost = incident.impact.lostWrites
+    if incident.hasSecondPrimary, lost.verdict != .confirmed { return "Possibly: two primaries may both commit." }
     if lost.wal?.hasCommits == true { return lost.verdict == .confirmed ? "YES." : "Possibly." }
     if lost.verdict == .none, incident.status == .ongoing {
       let isOutageNew = incident.hasNewLeader && !incident.impact.otherWriteOutages.isEmpty
@@ -40,7 +44,9 @@ extension Answers {
     if let logged = lost.ofLoggedClients { return verdict(lost, of: logged) }
     let count = countText(from: lost.lower ?? 0, to: lost.upper, "confirmed write")
     return switch lost.verdict {
-    case .none where lost.scope == .allClients: "No client lost a confirmed write."
+    case .none where lost.scope == .allClients:
+      "No client lost a confirmed write"
+        + (isAlone && lost.assumesFlushedCommits ? ", if synchronous_commit was on." : ".")
     case .none where lost.scope == .loggedClients: "None of the logged writes. Other clients are not in the log."
     case .none: "The log shows no loss."
     case .unknown: lost.lower == 0 ? "Not so far." : "Not known."

@@ -113,7 +113,10 @@ struct Summary {
   var now: Answer? { report.verdict.asked.flatMap { _ in report.verdictParts.service }.map { Answer(.now, $0) } }
 
   /// In place of the status, where that is unknown and the lines still tell something.
-  var word: String? { report.bearing?.rawValue.uppercased() }
+  var word: String? {
+    let isSplit = report.verdict.status == .outage && report.incidents.contains(where: \.hasSecondPrimary)
+    return isSplit ? "SPLIT BRAIN" : report.bearing?.rawValue.uppercased()
+  }
 
   var stepsTitle: String {
     main != nil || steps.contains(where: \.isUrgent) ? "Next" : "Soon"

@@ -1,4 +1,4 @@
-import Model
+package import Model
 
 /// What "No client lost a confirmed write" needs besides its proof; the manual's table has the same rows.
 enum LossPremise: String, CaseIterable {
@@ -36,7 +36,8 @@ struct LossPremises {
       let (reason, evidence) = (Unnamed.capitalised(doubt.sentence), doubt.lines.map(observations.evidence))
       return LostWrites(verdict: .possible, explanation: reason, evidence: evidence)
     }
-    var lost = LostWrites(verdict: .none, lower: 0, upper: 0, explanation: Unnamed.capitalised(explanation))
+    let sentences = Unnamed.capitalised(explanation) + (isFlushAssumed(by: proof) ? LostWrites.flushAssumption : "")
+    var lost = LostWrites(verdict: .none, lower: 0, upper: 0, explanation: sentences)
     (lost.scope, lost.evidence) = (.allClients, lines.map(observations.evidence))
     return lost
   }
@@ -50,6 +51,16 @@ struct LossPremises {
   }
 
   // MARK: - Commits were flushed before they were confirmed
+
+  /// Whether the proof needs `synchronous_commit`, which only `check` reads.
+  private func isFlushAssumed(by proof: LossProof) -> Bool {
+    guard present == nil else { return false }
+    return switch proof {
+    case .cleanHandover, .emptyWAL: false
+    case .samePrimary(let primary, let window): observations.uncleanStop(of: primary, in: window) != nil
+    case .synchronousStandby: true
+    }
+  }
 
   private func unflushedCommits(despite proof: LossProof) -> Doubt? {
     switch proof {
@@ -161,4 +172,11 @@ extension CommitSettings.Wait {
     case .standby: "on"
     }
   }
+}
+
+extension LostWrites {
+  fileprivate static let flushAssumption = " This assumes that synchronous_commit was on."
+
+  /// Whether the verdict `none` rests on a setting that no line shows.
+  package var assumesFlushedCommits: Bool { explanation.contains(Self.flushAssumption) }
 }
