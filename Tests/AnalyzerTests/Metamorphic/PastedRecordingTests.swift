@@ -57,6 +57,26 @@ import Testing
     }
   }
 
+  @Test(arguments: [
+    "**New primary**", "Here is the PostgreSQL log of the new leader:", "root@ip-10-0-0-2:~# tail postgresql.log",
+  ])
+  func aHeadingCreatesNoSecondPrimary(heading: String) throws {
+    let agent = [
+      "2026-03-02 10:00:41,123 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)",
+      "2026-03-02 10:00:51,123 INFO: promoted self to leader by acquiring session lock",
+      "2026-03-02 10:01:03,123 INFO: no action. I am (pg2), the leader with the lock",
+    ]
+    let server = [
+      "2026-03-02 10:00:51.456 UTC [77] LOG:  received promote request",
+      "2026-03-02 10:00:51.456 UTC [77] LOG:  selected new timeline ID: 2",
+      "2026-03-02 10:00:52.456 UTC [77] LOG:  database system is ready to accept connections",
+    ]
+    let lines = Mark.prompt.around(("pg2", agent)) + [heading] + server
+    let report = try Analyst.report(on: LogSet(files: [LogFile(name: "post.txt", lines: lines)]))
+    #expect(report.cluster.members.map(\.name).sorted() == ["pg1", "pg2"])
+    #expect(report.incidents.map(\.kind) == [.failover])
+  }
+
   @Test(arguments: recordings, 1...3)
   func furtherBlockChangesNoLeaderAndLengthensNoOutage(name: String, seed: Int) throws {
     var random = SeededGenerator(seed: UInt64(seed))

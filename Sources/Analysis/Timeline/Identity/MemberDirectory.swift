@@ -265,7 +265,10 @@ extension MemberDirectory {
   ///
   /// If that leaves one such log and one agent without a server, they belong together, too.
   private mutating func namePromoted(_ events: [TimedEvent], by contents: [SourceContent], known: Set<String>) {
-    let unnamed = sources.indices.filter { !contents[$0].isAgents && !sources[$0].isNamedByPrefix }
+    // A collector's prefix tells servers apart; a heading or a prompt is only somebody's word for one.
+    let unnamed = sources.indices.filter {
+      !contents[$0].isAgents && (!sources[$0].isNamedByPrefix || sources[$0].framing == .plain)
+    }
     var logs = Set(unnamed.filter { ownerOfSource[$0].map { !known.contains($0) } ?? false })
     guard !logs.isEmpty else { return }
     let served = events.lazy.filter { $0.event.role == .server && $0.event.isRecord }.map(\.event.source.index)
