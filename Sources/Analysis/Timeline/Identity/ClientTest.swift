@@ -191,7 +191,10 @@ struct ClientTest {
     guard let lastGood = gap.lastGood, let end = gap.firstGood else { return false }
     // A pause that begins in the middle of an outage would shorten it.
     let earlier = stops.outages.within(Window(from: lastGood - Horizon.lately, to: lastGood))
-    let isLate = earlier.contains { $0.certainAt + Slack.step < lastGood && $0.end ?? lastGood > lastGood }
+    // An outage of unknown length would fit any pause, so only its first round counts.
+    let isLate = earlier.contains {
+      min($0.certainAt, $0.at + PatroniDefaults.loopWait) + Slack.step < lastGood && $0.end ?? lastGood > lastGood
+    }
     guard outsider.speaksPostgres || !isLate else { return false }
     let delay = outsider.speaksPostgres ? PatroniDefaults.ttl : rhythm + Slack.step
     return Self.stops(stops.outages, from: lastGood, to: lastGood + delay).contains { outage in

@@ -189,8 +189,9 @@ package struct WritesTrack: Sendable {
       guard outages[index].client?.firstGood == nil, let first = own.first, let last = own.last else { continue }
       outages[index].window = outages[index].window.around([Window(from: first.at, to: last.at)])
     }
-    let isOver = isWithin && (reach?.to == nil || !observations.goesOn(run))
     let last = run[run.count - 1]
+    let isFollowedByWrite = observations.clients.writesSucceeded.last.map { $0.at > last.at } ?? false
+    let isOver = isWithin && (reach?.to == nil || isFollowedByWrite || !observations.goesOn(run))
     // The log may end before a client that has lost its connection has tried again.
     let isFresh = observations.lastAt < last.at + ClientTime.timeout && run.contains { $0.shows(.connectionError) }
     let isTelling = run.count > 2 || isFresh || isUnclear && observations.isLastAttempt(last)
