@@ -174,7 +174,7 @@ extension LossSigns {
       "\(member) and the member of the DCS on its host were lost at the same time."
     }
     cause.support(0.6, by: [loss.boot]) { "The host of \(member) was rebooted." }
-    let freeze = loss.silence.flatMap { $0.extent == .wholeMember && $0.window.to != nil ? $0.window : nil }
+    let freeze = loss.silence.flatMap { $0.extent == .wholeMember && $0.hasResumed ? $0.window : nil }
     cause.support(0.75, by: [freeze.flatMap { facts.agents[member]?.lastSign(upTo: $0.from) }]) {
       "The host of \(member) stood still\(freeze?.lengthText ?? ""): all its logs stop, and go on without a restart."
     }
@@ -292,7 +292,7 @@ extension LossSigns {
     cause.earliest = stall.window.from
     let last = facts.agents[member]?.lastSign(upTo: stall.window.from)
     guard stall.extent == .agentOnly else {
-      let hasWoken = stall.window.to != nil
+      let hasWoken = stall.hasResumed
       cause.support(hasWoken && stall.extent == .unknown ? 0.6 : 0.4, by: [last, stall.unanswered]) {
         hasWoken
           ? "It logged nothing\(stall.window.lengthText), and went on without a restart."

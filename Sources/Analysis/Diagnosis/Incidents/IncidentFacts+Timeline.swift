@@ -48,7 +48,7 @@ extension IncidentFacts {
   /// The leader that was replaced because its agent or its whole host stood still.
   public var frozenLeader: String? {
     guard let member = draft.changes.first?.oldPrimary else { return nil }
-    let hasWoken = silence.map { $0.window.to != nil && $0.isDead != true }
+    let hasWoken = silence.map { $0.hasResumed && $0.isDead != true }
     return hasWoken ?? observations.hasLostLockInStandstill(member, in: window) ? member : nil
   }
 

@@ -25,6 +25,9 @@ public struct MemberSilence {
   /// Whether the agent was dead, not frozen; nil if no line shows it.
   public let isDead: Bool?
 
+  /// Whether the same server ran on afterwards; a member that was killed in its silence starts anew.
+  public var hasResumed = false
+
   /// The agent's end if the log shows it, else its last line.
   public var start: Instant { killed?.at ?? window.from }
 
@@ -86,7 +89,8 @@ private struct SilenceReader {
       killed: ends.first,
       lifeSign: lifeSign,
       unanswered: unanswered,
-      isDead: isDead
+      isDead: isDead,
+      hasResumed: hasOutlived
     )
   }
 
