@@ -43,11 +43,12 @@ struct ArrivalEvidence {
       let busiest = Set(
         sources.sorted { (-marksOfSource[$0].count, $0) < (-marksOfSource[$1].count, $1) }.prefix(Self.sourceLimit)
       )
+      let isFromCompose = !hasCollector[input] && sources.contains { table.sources[$0].framing == .compose }
+      let mayBeSaved = isFromCompose && !arriveAsWritten(sources.map { marksOfSource[$0] })
       var agreement = Agreement()
       var isShuffled = false
       for (position, first) in sources.enumerated() {
         for second in sources[(position + 1)...] where busiest.contains(first) || busiest.contains(second) {
-          let mayBeSaved = !hasCollector[input] && table.sources[first].framing == .compose
           let found = compare(marksOfSource[first], marksOfSource[second])
           // A few pieces of saved logs can confirm two clocks, but not correct one.
           let areClocksConfirmed = found.allSatisfy { $0.lower <= 0 && 0 <= $0.upper }
@@ -61,9 +62,18 @@ struct ArrivalEvidence {
           }
         }
       }
-      let isOneHost = !hasCollector[input] && sources.contains { table.sources[$0].framing == .compose }
-      let isConvincing = isShuffled ? false : agreement.isConvincing(percent: isOneHost ? 90 : 70)
+      let isConvincing = isShuffled ? false : agreement.isConvincing(percent: isFromCompose ? 90 : 70)
       isOrdered.append(sources.count < 2 || isConvincing ?? !runsBack(range) { $0.ownTime ?? $0.outerTime })
+    }
+  }
+
+  /// Whether two of the busiest sources alternate in the order of their clocks, which pieces of saved logs do not.
+  private func arriveAsWritten(_ marks: [[Int]]) -> Bool {
+    let busiest = marks.max(count: 3) { $0.count < $1.count }
+    return busiest.combinations(ofCount: 2).contains { pair in
+      guard Self.takeTurns(pair[0], pair[1]) else { return false }
+      let found = compare(pair[0], pair[1])
+      return found.count { $0.lower <= 0 && 0 <= $0.upper } * 10 > found.count * 9
     }
   }
 

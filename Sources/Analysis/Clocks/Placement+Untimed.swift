@@ -144,7 +144,7 @@ extension Placement {
     if let twin = candidates.first(where: { saysTheSame($0, index) }) { return times[twin]?.at }
     let near = candidates.filter { distance($0, index) <= 4 }
     // The line before a proxy's start is one of its previous run.
-    if event(at: index)?.kind == .proxyStarting, let next = ofSource.after(index), near.contains(next) {
+    if event(at: index)?.kind == .proxyStarting, let next = ofSource.after(index), !near.isEmpty {
       return times[next]?.at
     }
     let adjacent = near.filter { $0 == ofInput.before(index) || $0 == ofInput.after(index) }

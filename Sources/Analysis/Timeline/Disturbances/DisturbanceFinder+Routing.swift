@@ -59,11 +59,19 @@ extension DisturbanceFinder {
       let used = observations.clients.outages.of(.write, overlapping: Window(from: start.at, to: start.at)).first?
         .lastGood?.at
       // A proxy that is killed logs nothing, so without a client only its new start has a time.
-      let unlogged = areClientsHurt == nil ? start.at : max(earlier, used ?? earlier)
+      let missed = missedTakeover(before: start, since: earlier)
+      let unlogged = areClientsHurt == nil ? missed ?? start.at : max(earlier, used ?? earlier)
       let from = [stops.last?.at, exit?.at].compactMap { $0 }.min() ?? unlogged
       result.append(Disturbance(.proxyRestart, in: Window(from: from, to: start.at), by: [stops.last, start]))
     }
     return result
+  }
+
+  /// A takeover after which a proxy that usually logs all the time stayed silent until its start.
+  private func missedTakeover(before start: Occurrence, since lastLine: Instant) -> Instant? {
+    guard observations.coverage.silences(of: start.source).contains(where: { $0.contains(start.at - Slack.step) })
+    else { return nil }
+    return leadership.terms.within(Window(from: lastLine, to: start.at)).last?.from
   }
 
   /// When a proxy without times ended before a start, if the lines of other programs around both date them.
