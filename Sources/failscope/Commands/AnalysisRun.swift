@@ -174,7 +174,9 @@ struct AnalysisRun {
     }
   }
 
-  /// If everything was killed, the log just ends. An older log is a saved one, whose age its reader knows.
+  /// If everything was killed, the log just ends.
+  ///
+  /// An older log is a saved one, whose age its reader knows.
   static func warning(aboutAgeOf lastLine: Instant?, now: Instant) -> String? {
     guard let lastLine, lastLine.hasDay, case let age = now.seconds(since: lastLine),
       (3 * PatroniDefaults.loopWait..<86_400).contains(age)

@@ -1,6 +1,11 @@
 package import Model
 
 extension Verdict {
+  private static let splitBrain = "Two members may both accept writes, and those of one will be discarded"
+
+  /// Whether the status is `outage` because of a second primary.
+  package var isSplitBrain: Bool { state?.hasPrefix(Self.splitBrain) == true }
+
   /// The one place that makes a verdict: from the end state and what the report has found, never from its advice.
   package init(on report: Report, _ grounds: Grounds) {
     let decision = Decision(on: report, grounds)
@@ -29,8 +34,7 @@ extension Verdict {
       return Wording(risk.summary.capitalised).titled(by: risk.evidence)
     }
     if let incident = decision.split {
-      let danger = "Two members may both accept writes, and those of one will be discarded"
-      return Wording(danger, because: incident).explained()
+      return Wording(splitBrain, because: incident).explained()
     }
     let words = VerdictWords(report: report, grounds: grounds, end: end)
     return decision.headline.map(words.words) ?? words.allClear

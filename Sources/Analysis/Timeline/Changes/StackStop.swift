@@ -128,7 +128,9 @@ struct StackStopFinder {
       || occurrences.contains(Self.startKinds, member: member, in: firstLines)
   }
 
-  /// Patroni does not log its own end, and PostgreSQL may log into files. The log then ends with the stops of the DCS
+  /// Patroni does not log its own end, and PostgreSQL may log into files.
+  ///
+  /// The log then ends with the stops of the DCS
   /// and of a proxy or a pooler, and no member complains about the DCS.
   private func unloggedStop(after restart: Instant) -> StackStop? {
     let lost = store.lostMembers.map(\.by).filter { $0.kind == .dcsStopping }

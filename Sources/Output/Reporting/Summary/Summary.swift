@@ -114,8 +114,7 @@ struct Summary {
 
   /// In place of the status, where that is unknown and the lines still tell something.
   var word: String? {
-    let isSplit = report.verdict.status == .outage && report.incidents.contains(where: \.hasSecondPrimary)
-    return isSplit ? "SPLIT BRAIN" : report.bearing?.rawValue.uppercased()
+    report.verdict.isSplitBrain ? "SPLIT BRAIN" : report.bearing?.rawValue.uppercased()
   }
 
   var stepsTitle: String {
