@@ -21,14 +21,21 @@ public func chronology(
   raw.forgetTimes(of: strays.marks)
   let sameInstants = CausalPairs(events: events, table: raw).sameInstants()
   // Refused writes are paired by their number, which can show a zone or a date but measures no offset.
-  let connections = sameInstants.filter { pair in
-    raw.marks[pair.earlier].event.map { events[$0].kind } == .proxyConnected
+  func measures(_ pair: CausalPair, in table: ClockTable) -> Bool {
+    let (earlier, later) = (table.marks[pair.earlier], table.marks[pair.later])
+    if earlier.event.map({ events[$0].kind }) == .proxyConnected { return true }
+    guard let first = earlier.time, let second = later.time else { return false }
+    // Whole hours remain if an option has named the wrong zone.
+    let (hour, tolerance): (Int64, Int64) = (3_600_000, 2000)
+    let distance = abs(second - first) + tolerance
+    return distance >= hour && distance % hour <= 2 * tolerance
   }
 
   var resolver = TimeResolver(table: consume raw, events: events, sameInstants: sameInstants, options: options)
   resolver.resolve()
   func look(at table: ClockTable) -> OffsetEvidence {
-    OffsetEvidence(table: table, causes: connections + CausalPairs(events: events, table: table).orderings())
+    let measured = sameInstants.filter { measures($0, in: table) }
+    return OffsetEvidence(table: table, causes: measured + CausalPairs(events: events, table: table).orderings())
   }
   var evidence = look(at: resolver.table)
   var offsets = OffsetSolver(evidence: evidence).solve()
