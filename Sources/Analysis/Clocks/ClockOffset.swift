@@ -19,8 +19,6 @@ struct ClockOffset {
   var isReference = false
   /// In order; empty if nothing is known about the clock.
   var segments: [Segment] = []
-  /// The clock that may have been set instead, if the log does not show which of the two it was.
-  var otherSuspect: Int?
 
   /// The segment with the most observations.
   var main: Segment? {

@@ -122,12 +122,13 @@ struct ClockSummary {
         let change = after.estimate - before.estimate
         let mark = table.marks[after.firstMark]
         let at = mark.ownTime.map { " at " + Instant(milliseconds: $0 - after.correction).rfc3339 } ?? ""
-        let (direction, opposite) = change > 0 ? ("forward", "back") : ("back", "forward")
-        let other = offsets[source].otherSuspect.flatMap { table.sources[SourceID($0)] }
-        let doubt = other.map { ", or that of \($0.name) \(opposite); the log does not show which" } ?? ""
-        warnings.append(
-          ClockWarning("The clock of \(name) was set \(direction) by \(Self.text(change)) s\(at)\(doubt).")
-        )
+        let direction = change > 0 ? "forward" : "back"
+        // Of two clocks, either may have been set; a collector's is a third.
+        let others = groups.contains(where: \.isOuter) ? [] : Set(groups.map(\.source)).subtracting([source])
+        let other = others.only.map { table.sources[$0].name }
+        let doubt = other.map { ", or that of \($0) the other way; the log does not show which" } ?? ""
+        let text = "The clock of \(name) was set \(direction) by \(Self.text(change)) s\(at)\(doubt)."
+        warnings.append(ClockWarning(text))
       }
       return warnings
     }

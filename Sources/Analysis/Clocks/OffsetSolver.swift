@@ -31,12 +31,12 @@ struct OffsetSolver {
         continue
       }
       let best = bestExplanation(of: group)
-      let rival = rival(of: best, in: group)
+
       offsets[best.reference].isReference = isMain
       // Outside of the main group, only clocks that contradict each other get an offset.
       for (clock, segments) in best.segments where isMain || segments.contains(where: \.isSignificant) {
         offsets[clock].segments = segments
-        if rival?.isSteady(clock) == true { offsets[clock].otherSuspect = best.reference }
+
       }
       if isMain { follow(group, &offsets) }
     }
@@ -166,13 +166,6 @@ extension OffsetSolver {
       best = next
     }
     return best
-  }
-
-  /// An explanation in which the reference was set, if it is as good.
-  private func rival(of best: Explanation, in group: [Int]) -> Explanation? {
-    guard best.changes > 0 else { return nil }
-    let rival = explanation(of: group, distrusting: [best.reference])
-    return !rival.isSteady(best.reference) && rival.changes <= best.changes ? rival : nil
   }
 
   private func explanation(of group: [Int], distrusting distrusted: Set<Int>) -> Explanation {
