@@ -83,7 +83,9 @@ public final class Observations: Sendable {
     configuration = directory.configuration
     self.remarks = Self.placed(remarks, sources: sources, besides: foreignServices, directory)
     TableOrder.sort(&events, directory)
-    let change = RouteChanges(in: events).place(in: &events)
+    ExitTimes.followLastLines(in: &events, directory)
+    let changes = RouteChanges(in: events)
+    changes.removeUndatedPromotions(from: &events)
     let routes = UndatedRoutes(events, directory: directory)
     func isPast(_ line: TimedEvent) -> Bool {
       !line.isPlaced && line.event.role == .proxy && !routes.holdingAtEnd.contains(line.event.arrival)
@@ -123,7 +125,13 @@ public final class Observations: Sendable {
     lastExits = occurrences.of(.runtimeExited).lastOfEachProgram
     lastUnstampedArrivals = lastExits.isEmpty ? [:] : Self.lastUnstampedArrivals(in: chronology.events)
     startup = Window(firstStartIn: occurrences, sources: sources)
-    proxies = ProxyHistory(occurrences, directory: directory, timing: timing, undated: routes, undatedChange: change)
+    proxies = ProxyHistory(
+      occurrences,
+      directory: directory,
+      timing: timing,
+      undated: routes,
+      undatedChange: changes.last
+    )
     promotions = Promotion.all(in: occurrences, directory: directory)
     leadership = Leadership(
       LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing, routine),

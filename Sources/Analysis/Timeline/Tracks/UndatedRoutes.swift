@@ -63,11 +63,14 @@ struct UndatedRoutes: Sendable {
     // One backend is for writes, and a name may rule out the others.
     let candidates = backends.keys.count { !ProxyHistory.isForReads($0) }
     let isRouted = backends.contains { !ProxyHistory.isForReads($0) && !dropsLeader($1) }
+    let hasServer = backends.contains { !ProxyHistory.isForReads($0) && $1.last?.confirmsRole == true }
     return backends.filter { backend, changes in
       if let isForWrites = directory.configuration.backends[backend] { return !isForWrites }
       guard ProxyHistory.lastRole(in: backend) == nil else { return ProxyHistory.isForReads(backend) }
       let ups = changes.filter { $0.kind == .proxyServerUp && $0.reason == .check }
-      return candidates > 1 && !led.isEmpty
+      // Without a known leader, either may be for writes, and an empty one proves no outage while the other has a server.
+      if led.isEmpty { return changes.last?.emptiesBackend == true && hasServer }
+      return candidates > 1
         && (ups.contains { member($0).map { !led.contains($0) } ?? false } || isRouted && dropsLeader(changes)
           || ups.last?.fields.integer(.active) ?? 0 > 1)
     }.map(\.key)
