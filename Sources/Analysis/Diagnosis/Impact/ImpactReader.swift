@@ -52,7 +52,9 @@ struct ImpactReader {
       let proven =
         outage.failures.last.flatMap { outage.isByShape && !$0.hasTime ? max(latest, $0.at) : nil } ?? shownUntil
         ?? facts.lastAt
-      return window(outage.window, minimum ?? max(0, proven.seconds(since: latest)), maximum, by: .client)
+      // A client that logs seldom may have written for another whole interval.
+      let unlogged = outage.rhythm > Slack.step ? outage.rhythm : 0
+      return window(outage.window, minimum ?? max(0, proven.seconds(since: latest) - unlogged), maximum, by: .client)
     }
   }
 

@@ -59,7 +59,9 @@ struct ClientSources: Sendable {
       // The only writer of a project probably knows the cluster by an alias.
       let mayUseAlias = !hasOwnClient && outsider.use == .writes
       let destination = destinations[source].flatMap { mayUseAlias ? nil : $0 } ?? .unknown
-      clients[source] = ClientTest(lines, saying: outsider, to: destination, against: stops).client()
+      let otherFailures = elsewhere.map { events[$0].at }.sorted()
+      let test = ClientTest(lines, failingElsewhereAt: otherFailures, saying: outsider, to: destination, against: stops)
+      clients[source] = test.client()
     }
     for (source, places) in placesBySource {
       let client = clients[source]

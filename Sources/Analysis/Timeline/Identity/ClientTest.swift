@@ -21,8 +21,10 @@ struct ClientTest {
   private let rhythm: Double
   private var gaps: [Gap] = []
 
+  /// `otherFailures` are the times at which it failed to reach another service; such a pause says nothing of the cluster.
   init(
     _ lines: [TimedEvent],
+    failingElsewhereAt otherFailures: [Instant],
     saying outsider: Outsider,
     to destination: ClusterHosts.Destination,
     against stops: ShownStops
@@ -41,7 +43,8 @@ struct ClientTest {
       }
       gap.firstGood = line.at
       let isLong = line.event.folded == nil && line.at > (gap.lastGood ?? line.at) + longestPause
-      if isLong || !gap.failures.isEmpty { gaps.append(gap) }
+      let isOwnTrouble = !otherFailures.within(Window(from: gap.lastGood ?? line.at, to: line.at)).isEmpty
+      if isLong && !isOwnTrouble || !gap.failures.isEmpty { gaps.append(gap) }
       gap = Gap(lastGood: line.at, failures: [])
     }
     if !gap.failures.isEmpty { gaps.append(gap) }

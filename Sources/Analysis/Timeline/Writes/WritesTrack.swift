@@ -197,7 +197,8 @@ package struct WritesTrack: Sendable {
     let isTelling = run.count > 2 || isFresh || isUnclear && observations.isLastAttempt(last)
     guard !isOver, !isStarting, isTelling else { return }
     // One client's failures are no outage while another one writes.
-    guard !observations.clients.wouldShow(span) else {
+    let hasOtherWritten = !observations.clients.writesSucceeded.within(span.widened(bySeconds: -Slack.step)).isEmpty
+    guard !observations.clients.wouldShow(span), !hasOtherWritten || !near.isEmpty else {
       if near.isEmpty, run.count > 2 { unexplained.append(run) }
       return
     }
