@@ -69,7 +69,7 @@ struct LossWitnesses {
   }
 
   /// Whether a request to it or a check of it got no answer, or its lock has expired.
-  var missItByName: Bool {
+  var isMissedByName: Bool {
     let isLeaderless = occurrences.last(.agentHeartbeat, in: soon)?.statedRole == .leaderless
     let check = observations.proxies.transitions.within(soon).last { $0.member == member }
     return check.map { !$0.isUp && !$0.by.shows(.checkDenied) } ?? false
@@ -79,15 +79,15 @@ struct LossWitnesses {
   }
 
   /// The same in the result of a search, which may lack its return: the loss is recent, or others still fail to reach it.
-  var missItToEnd: Bool {
-    guard missItByName else { return false }
+  var isMissedUntilEnd: Bool {
+    guard isMissedByName else { return false }
     let lately = Window(from: observations.lastAt - observations.timing.failover, to: nil)
     let failure = Sign(.candidatePeerUnreachable, .faultNameUnresolved, .replicationConnectFailed, if: namesIt)
     return lately.contains(seenAt) || occurrences.first(failure, member: nil, in: lately) != nil
   }
 
   /// Whether something broke as it would at the member's loss, or its own server went on without it.
-  var missSomebodyLikeIt: Bool {
+  var hasSymptomsOfLoss: Bool {
     let isServerHeard = observations.lastSign(of: member, upTo: observations.lastAt).map {
       $0.role == .server && $0.hasTime && $0.at > last.at + pace.overdue
     }

@@ -29,14 +29,14 @@ extension Observations {
     let isShared = agent.logsRounds && endsWithOthers(member, at: last.at)
     let meaning: Silence.Meaning =
       if coverage.routine.isSearchResult {
-        witnesses.missItToEnd ? .witnessed : .cut
+        witnesses.isMissedUntilEnd ? .witnessed : .cut
       } else if !agent.logsRounds {
-        witnesses.missItByName ? .witnessed : .cut
+        witnesses.isMissedByName ? .witnessed : .cut
       } else if witnesses.haveSeenItSince {
         .cut
-      } else if isShared, !witnesses.missItByName, leads(member, after: last.at + Slack.report) {
+      } else if isShared, !witnesses.isMissedByName, leads(member, after: last.at + Slack.report) {
         .shared
-      } else if witnesses.missItByName || witnesses.missSomebodyLikeIt {
+      } else if witnesses.isMissedByName || witnesses.hasSymptomsOfLoss {
         .witnessed
       } else if coverage.silence(after: last) <= Slack.stamp, !witnesses.mayHoldLockInVain {
         .cut
