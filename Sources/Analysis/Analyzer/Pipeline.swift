@@ -150,7 +150,9 @@ extension Pipeline {
 
   private func report(on log: CorrelatedLog, _ lines: NotableLines, _ described: Input) -> Report {
     var input = described
-    input.warnings += [log.observations.gapWarning, log.observations.directory.limitWarning].compactMap(\.self)
+
+    input.warnings += [log.orderWarning, log.observations.gapWarning, log.observations.directory.limitWarning]
+      .compactMap(\.self)
     if log.needsTimes, let hint = log.observations.timesWarning {
       input.warnings.insert(hint, at: material.complaints.count)
     }

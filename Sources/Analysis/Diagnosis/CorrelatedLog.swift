@@ -80,6 +80,11 @@ extension CorrelatedLog {
     Set(zip(incidents, facts).filter { $1.draft.isTold }.map { Window(from: $0.0.startedAt, to: $0.0.endedAt) })
   }
 
+  /// Nil unless the printed times put a change of the leader into an impossible order.
+  package var orderWarning: String? {
+    DualPrimaryReader(observations: observations).orderWarning(among: facts.flatMap(\.draft.changes))
+  }
+
   /// Whether writes may have failed for longer than the lines with times show.
   public var needsTimes: Bool {
     let isVague = incidents.contains { incident in

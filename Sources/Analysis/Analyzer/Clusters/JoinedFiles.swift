@@ -99,6 +99,7 @@ struct JoinedFiles {
 
   /// Makes a source of each file.
   static func separate(in material: inout ReportMaterial, components: [Component]) {
+    guard material.post?.hasWriters != true else { return }
     let (sources, events) = (material.sources, material.classified.events)
     var (unnamed, hasAgent) = ([Int: SourceID](), Set<Int>())
     var seen = [ComponentRole?](repeating: nil, count: sources.count)

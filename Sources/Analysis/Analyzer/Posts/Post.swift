@@ -18,6 +18,8 @@ struct Post {
     fileprivate let path: String?
     /// The name by which an agent calls itself in it.
     fileprivate var writer: String?
+    /// `primary` or `standby`, if it is a heartbeat.
+    fileprivate var statedRole: String?
     fileprivate var loose: LooseRecord?
     fileprivate var isFenced = false
 
@@ -28,8 +30,13 @@ struct Post {
   /// A longer input is taken for nothing but logs.
   static let (mostLines, mostBytes) = (5000, 2 << 20)
 
+  /// The words of prose for the roles in heartbeats.
+  private static let roles = ["leader": "primary", "replica": "standby"]
+
   private(set) var lines: [Line] = []
   private(set) var documents: [Document] = []
+  /// Whether each block has got a source by its writer.
+  private(set) var hasWriters = false
   /// Those of the input, then those of blocks that the prose gives to another node.
   private(set) var sources: [Source]
 
@@ -58,6 +65,7 @@ struct Post {
             part: isRecord ? .record : text.allSatisfy(\.isWhitespace) ? .empty : .other,
             path: source?.path,
             writer: found?.fields[.name],
+            statedRole: found?.event == .agentHeartbeat ? Self.roles[found?.fields[.role] ?? ""] : nil,
             loose: loose
           )
         )
@@ -94,7 +102,7 @@ struct Post {
     }
   }
 
-  /// Where the prose turns from the standby to the primary, a block without a name is not of the other one's member.
+  /// Gives a block without a name to the member whose role the prose names above it: "The replica shows:".
   private mutating func separateNodes(in file: [Int]) {
     var blocks: [(role: String?, lines: [Int])] = []
     var role: String?
@@ -102,12 +110,19 @@ struct Post {
       if isProse {
         role = run.last { !lines[$0].isMarkup }.flatMap { lines[$0].role }
       } else if run.contains(where: { lines[$0].part == .record }) {
-        blocks.append((role, Array(run)))
+        blocks.append((role ?? Set(run.compactMap { lines[$0].statedRole }).only, Array(run)))
       }
     }
-    let named = Set(blocks.filter { $0.lines.contains { lines[$0].writer != nil } }.map(\.role))
-    guard Set(blocks.compactMap(\.role)).count > 1, !named.contains(nil) else { return }
-    for case (let role?, let block) in blocks where !named.contains(role) {
+    var writers: [String?: Set<String>] = [:]
+    for (role, block) in blocks {
+      for writer in block.compactMap({ lines[$0].writer }) { writers[role, default: []].insert(writer) }
+    }
+    guard Set(blocks.compactMap(\.role)).count > 1, writers[nil] == nil else { return }
+    for case (let role?, let block) in blocks where !block.contains(where: { lines[$0].writer != nil }) {
+      if let candidates = writers[role] {
+        lines[block[0]].writer = candidates.only
+        continue
+      }
       guard var own = sources[lines[block[0]].source], !own.isNamedByPrefix else { continue }
       (own.name, own.isNamedByPrefix) = (role, true)
       if !sources.contains(own) { sources.append(own) }
@@ -124,6 +139,7 @@ struct Post {
       .filter { $0.contains { lines[$0].part == .record } }
     let writers = blocks.compactMap { Set($0.compactMap { lines[$0].writer }).only }
     guard writers.count == blocks.count, Set(writers).count > 1, let source = sources[shared] else { return }
+    hasWriters = true
     var sourceOfWriter = [writers[0]: shared]
     for (block, writer) in zip(blocks, writers) {
       if sourceOfWriter[writer] == nil {

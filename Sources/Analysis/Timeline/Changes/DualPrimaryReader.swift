@@ -1,3 +1,4 @@
+import Algorithms
 import Clocks
 public import Model
 
@@ -87,12 +88,27 @@ public struct DualPrimaryReader {
 
   /// How far the new leader's clock may be behind if it seems to take a lock that the old one still renewed, in seconds.
   private func clockLag(in change: LeadershipChange) -> Double {
+    lastRenewal(after: change).map { $0 + observations.timing.ttl } ?? 0
+  }
+
+  /// A note on the first change whose order is impossible, as the DCS gives the lock to one member at a time.
+  package func orderWarning(among changes: [LeadershipChange]) -> String? {
+    changes.firstNonNil { change in
+      guard let late = lastRenewal(after: change), late > Slack.report else { return nil }
+      return
+        "\(change.oldPrimary) seems to renew the leader lock \(Int(late)) s after \(change.newPrimary) took it, so their "
+        + "clocks differ. The order of events and their lengths may be wrong."
+    }
+  }
+
+  /// The seconds from a takeover to the old leader's last renewal, if they are by different clocks and near each other.
+  private func lastRenewal(after change: LeadershipChange) -> Double? {
     guard let lock = change.acquired, lock.kind == .leaderAcquired,
       let beats = observations.agents[change.oldPrimary]?.heartbeats,
       var last = beats.last(upTo: lock.at) ?? beats.first, last.statedRole == .leader
-    else { return 0 }
+    else { return nil }
     let isPastedAfter = last.source == lock.source && !observations.directory.isMixed(change.oldPrimary)
-    guard isPastedAfter || observations.clockDoubt(between: last, lock) > 0 else { return 0 }
+    guard isPastedAfter || observations.clockDoubt(between: last, lock) > 0 else { return nil }
     for beat in beats.after(lock.at) {
       guard beat.statedRole == .leader, beat.folded != nil || beat.at <= last.at + observations.timing.slowRound else {
         break
@@ -101,7 +117,7 @@ public struct DualPrimaryReader {
     }
     let late = last.at.seconds(since: lock.at)
     return (-PatroniDefaults.shortestLock...PatroniDefaults.longestSkew).contains(late)
-      ? late + observations.timing.ttl : 0
+      ? late : nil
   }
 
   /// Whether two members accepted writes at once; `excluded` needs the logs of both, with the end of the one before the
