@@ -35,7 +35,10 @@ public struct ClusterTimeline: Hashable, Sendable {
     public var path: String
     public var line: Int
 
-    public init(_ source: Source, line: Int) { (self.source, path, self.line) = (source.name, source.path, line) }
+    /// `path` is that of the piece, if the source is a rotated log.
+    public init(_ source: Source, path: String? = nil, line: Int) {
+      (self.source, self.path, self.line) = (source.name, path ?? source.path, line)
+    }
   }
 
   public struct Lane: Hashable, Sendable {

@@ -5,6 +5,11 @@ extension ReportMaterial {
   /// Adds an input that was read on its own, as if it had come after `lines` others.
   public mutating func append(_ input: ReportMaterial, after lines: Int, isSame: (Source, Source) -> Bool) {
     let earlier = sources.count
+    let files = (input.sources.first?.files ?? []).map {
+      FileStart(arrival: $0.arrival + lines, input: $0.input, path: $0.path)
+    }
+    let allFiles = (sources.first?.files ?? []) + files
+    defer { for index in sources.indices { sources[index].files = allFiles } }
     let ids = input.sources.map { source in
       // Lines without a name belong to their own input.
       if source.isNamedByPrefix,

@@ -118,7 +118,7 @@ extension Observations {
 
   private func places(of lines: [Occurrence?]) -> [ClusterTimeline.Place] {
     lines.compactMap(\.self).distinct.ends.compactMap { line in
-      sources[line.source].map { ClusterTimeline.Place($0, line: line.event.line) }
+      sources[line.source].map { ClusterTimeline.Place($0, path: files.path(of: line.event), line: line.event.line) }
     }
   }
 

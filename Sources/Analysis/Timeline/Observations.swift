@@ -15,6 +15,7 @@ public final class Observations: Sendable {
   /// The lines that change no state; their positions are not comparable with those of `occurrences`.
   let remarks: [Occurrence]
   let undated: UndatedLines
+  let files: LineFiles
   /// Empty unless files were given that may be this cluster's.
   public let configuration: ConfiguredCluster
   public let timing: Timing
@@ -79,6 +80,7 @@ public final class Observations: Sendable {
       return Observations(chronology: without, sources: sources, configured: configured)
     }
     let contents = SourceContent.all(in: events, sources: sources)
+    files = LineFiles(sources: sources, events: chronology.events + remarks)
     directory = MemberDirectory(events: events, contents: contents, sources: sources, configured: configured)
     configuration = directory.configuration
     self.remarks = Self.placed(remarks, sources: sources, besides: foreignServices, directory)
@@ -255,9 +257,13 @@ public final class Observations: Sendable {
 
   /// The line of an occurrence as evidence.
   public func evidence(_ occurrence: Occurrence) -> Evidence {
-    let event = occurrence.event
-    let at = coverage.hasTime(occurrence) ? occurrence.at : nil
-    return Evidence(source: name(of: event.source), line: event.line, at: at, text: event.text)
+    evidence(occurrence.event, at: coverage.hasTime(occurrence) ? occurrence.at : nil)
+  }
+
+  func evidence(_ line: Event, at instant: Instant?) -> Evidence {
+    var evidence = Evidence(source: name(of: line.source), line: line.line, at: instant, text: line.text)
+    evidence.path = files.path(of: line)
+    return evidence
   }
 
   /// The lines of at most `limit` occurrences as evidence: the first ones and the last.
@@ -272,7 +278,7 @@ public final class Observations: Sendable {
       let (line, at) = (client.by.event, client.use == .untimed ? nil : client.by.at)
       return SourceClient(
         shows: client.use,
-        evidence: Evidence(source: name(of: source), line: line.line, at: at, text: line.text)
+        evidence: evidence(line, at: at)
       )
     }
   }

@@ -28,6 +28,8 @@ public struct Source: Hashable, Sendable {
   public var outsider: Outsider?
   /// The instances of systemd's templates that wrote its lines, such as `patroni@15-shop`.
   public var units: Set<String> = []
+  /// Where each of the files that were read begins, in their order; empty if there was only one.
+  package var files: [FileStart] = []
 
   public init(name: String, path: String, input: Int, framing: Framing, isNamedByPrefix: Bool, pod: String? = nil) {
     self.name = name
@@ -36,6 +38,17 @@ public struct Source: Hashable, Sendable {
     self.framing = framing
     self.isNamedByPrefix = isNamedByPrefix
     self.pod = pod
+  }
+}
+
+/// The first line of a file, by its position among all lines.
+package struct FileStart: Hashable, Sendable {
+  package var arrival: Int
+  package let input: Int
+  package let path: String
+
+  package init(arrival: Int, input: Int, path: String) {
+    (self.arrival, self.input, self.path) = (arrival, input, path)
   }
 }
 

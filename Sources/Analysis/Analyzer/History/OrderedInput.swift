@@ -61,9 +61,20 @@ final class OrderedInput {
     return true
   }
 
+  /// The arrivals of different inputs must differ.
+  private static func firstArrival(ofInput index: Int) -> Int { index << 40 }
+
+  /// The beginnings of files with the arrivals that their lines get here.
+  static func renumbered(_ files: [FileStart]) -> [FileStart] {
+    let firsts = Dictionary(files.map { ($0.input, $0.arrival) }, uniquingKeysWith: min)
+    return files.map { file in
+      let arrival = firstArrival(ofInput: file.input) + file.arrival - firsts[file.input, default: 0]
+      return FileStart(arrival: arrival, input: file.input, path: file.path)
+    }
+  }
+
   private func append(_ new: Classified, _ ids: [SourceID]) {
-    // The arrivals of different inputs must differ.
-    let first = input.identity.index << 40
+    let first = Self.firstArrival(ofInput: input.identity.index)
     var time = front
     for event in new.events {
       let source = ids[event.source.index]

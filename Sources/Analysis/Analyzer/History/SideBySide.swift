@@ -24,6 +24,8 @@ struct SideBySide {
     maker = ReportMaker(catalogue: catalogue, options: options)
     history = History(window: options.window, keepsSightings: options.keepsSightings)
     material = sample
+    let files = OrderedInput.renumbered(sample.sources.first?.files ?? [])
+    for index in material.sources.indices { material.sources[index].files = files }
     (material.classified.thinned, material.isOneCluster) = ([], true)
     let clocks = SourceTimes(sample, options: options.clocks)
     history.keep(clocks.guessedDates)

@@ -64,6 +64,6 @@ extension Observations {
   @_spi(Story) public var undatedEvents: [Occurrence] { undated.lines }
 
   func undatedEvidence(_ line: Event) -> Evidence {
-    Evidence(source: name(of: line.source), line: line.line, at: nil, text: line.text)
+    evidence(line, at: nil)
   }
 }

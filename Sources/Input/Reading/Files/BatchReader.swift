@@ -13,6 +13,7 @@ final class BatchReader {
   private var table = SourceTable()
   private var diagnostics: [InputDiagnostic] = []
   private var bytesRead = 0
+  private var starts: [FileStart] = []
   /// The sizes of the finished files as they are stored.
   private var stored = 0
   private var source: (any ByteSource)?
@@ -37,11 +38,21 @@ final class BatchReader {
     }
     return ReadResult(
       batch: batch,
-      sources: table.sources,
+      sources: batch == nil ? sourcesWithFiles : table.sources,
       diagnostics: diagnostics,
       bytes: bytesRead,
       stored: stored + (source?.expansion.read ?? 0)
     )
+  }
+
+  /// The last result has the files, as no line needs them before the report does.
+  private var sourcesWithFiles: [Source] {
+    guard starts.count > 1 || plan.isPart else { return table.sources }
+    return table.sources.map { source in
+      var source = source
+      source.files = starts
+      return source
+    }
   }
 
   private func readOn(_ input: InputPlan.Input) -> LineBatch? {
@@ -89,6 +100,7 @@ final class BatchReader {
     }
     let path = input.files[place.file]
     place.file += 1
+    starts.append(FileStart(arrival: table.nextArrival, input: input.identity.index, path: path))
     do throws(FileError) {
       let source: any ByteSource = if let text = plan.texts[path] { MemorySource(text) } else { try opener.open(path) }
       (file, isUnread, self.source) = ((path, ByteStream(source)), true, source)

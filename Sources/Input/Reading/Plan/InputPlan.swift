@@ -32,6 +32,9 @@ public struct InputPlan: Sendable {
   /// The bytes of all files; nil with a pipe or an archive.
   public private(set) var size: Int?
 
+  /// Whether other inputs are read beside it.
+  private(set) var isPart = false
+
   public static let largeSize = 4 << 20
 
   /// Rotated files become one input, copies are left out, and inputs are sorted by their first time.
@@ -116,7 +119,7 @@ public struct InputPlan: Sendable {
   /// The plan for one of its inputs, without the diagnostics.
   public func only(_ input: Input) -> InputPlan {
     var plan = self
-    (plan.inputs, plan.diagnostics) = ([input], [])
+    (plan.inputs, plan.diagnostics, plan.isPart) = ([input], [], true)
     return plan
   }
 }

@@ -50,6 +50,7 @@ struct LineRows {
 
   /// Evidence names its node, which may have several files; folders are left out if the name is clear without them.
   private func file(of line: Evidence) -> String {
+    guard line.path == nil else { return line.log }
     let sources = report.input.sources
     let paths = sources.filter { $0.name == line.source }.map(\.path).distinct
     guard let path = paths.first, paths.count == 1, path != "-", let name = path.split(separator: "/").last else {

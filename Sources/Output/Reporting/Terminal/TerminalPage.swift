@@ -167,7 +167,7 @@ struct TerminalPage {
   /// Long names lose their beginning, since file names differ at the end.
   private func place(of evidence: Evidence) -> String {
     let most = max(12, width / 3)
-    let source = visible(String(evidence.source.suffix(200))).text
+    let source = visible(String(evidence.log.suffix(200))).text
     let columns = most - String(evidence.line).count - 1
     guard DisplayWidth.of(source) > columns else { return "\(source):\(evidence.line)" }
     var end = ""

@@ -2,7 +2,13 @@ import Model
 
 extension Evidence {
   /// The log and the number of the line: `pg2:57`.
-  var place: String { "\(source):\(line)" }
+  var place: String { "\(log):\(line)" }
+
+  /// The source, and its file if it has several: `db2/patroni.log.5.gz`.
+  var log: String {
+    guard let file = path?.split(separator: "/").last, file != "-" else { return source }
+    return file.hasPrefix(source) ? String(file) : "\(source)/\(file)"
+  }
 }
 
 extension Incident {
