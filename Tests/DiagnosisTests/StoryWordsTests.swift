@@ -27,15 +27,18 @@ struct StoryWordsTests {
       of: /\{([^}]*)\}/
     )
     for name in gaps.flatMap({ $0.1.split(separator: "|").map(String.init) }) {
-      #expect(Field(rawValue: name) != nil || ["who", "because", "agent", "lead", "program"].contains(name))
+      #expect(
+        Field(rawValue: name) != nil
+          || ["who", "because", "agent", "lead", "program", "command", "upstream"].contains(name)
+      )
     }
   }
 
   @Test(
     "Parts in brackets are left out where a line does not tell",
     arguments: [
-      ("10:00:00 pg1 runtime.exited name=db-1 code=137", "the container or unit db-1 ends with exit code 137"),
-      ("10:00:00 pg1 runtime.exited name=db-1", "the container or unit db-1 ends"),
+      ("10:00:00 pg1 runtime.exited name=db-1 code=137", "db-1 is killed (exit code 137)"),
+      ("10:00:00 pg1 runtime.exited name=db-1", "db-1 exits"),
       ("10:00:00 pg1 leader.demoting reason=dcs", "pg1 starts to step down: it cannot reach the DCS"),
     ]
   )

@@ -90,7 +90,8 @@ struct SchemaWalk {
     "incident.key", "verdict.clusters", "remedy.brief", "lost_writes.of_logged_clients", "lost_writes.wal",
     "incident.interim_leaders", "incident.risk", "notable.noise", "wal.whole_transactions",
     "verdict.parts", "root_cause.conclusion", "root_cause.presumed", "coverage.command", "coverage.lacks",
-    "schema.timeline_outside_incidents", "finding.over", "schema.undated_incidents",
+    "schema.timeline_outside_incidents", "finding.over", "schema.undated_incidents", "evidence.path",
+    "incident.last_replayed_lsn", "timeline_entry.count", "timeline_entry.deciding",
   ]
 
   /// Looks for objects that refuse further keys or have optional keys, in the schema itself.

@@ -38,17 +38,26 @@ public struct CorrelatedLog: Sendable {
     self.observations = observations
     let landmarks = observations.landmarks
     (writes, facts) = stages.episodes(with: landmarks)
-    let story = StoryTeller(observations, landmarks: landmarks, ranges: facts.map(\.window))
-    rowsOutsideIncidents = story.rows(outside: facts.map(\.window))
-    undatedRows = story.undatedRows
     settings = SettingsReader(observations: observations, incidents: facts).settings()
     let end = stages.endState(with: writes)
     let lost = LostMembers(observations, incidents: facts, earlier: options.earlier, goesOn: options.goesOn)
     (returns, doubted) = (lost.returns, lost.doubted)
     let logged = observations.cluster(store: whole.store)
     cluster = stages.cluster(logged, doubting: doubted, at: end)
-    analysts = stages.analysts(of: facts, told: story, in: logged, settings: settings)
-    incidents = stages.incidents(by: analysts, at: end)
+    var analysts = stages.analysts(of: facts, in: logged, settings: settings)
+    var incidents = stages.incidents(by: analysts, at: end)
+    let deciding = DecidingLines(landmarks: landmarks, outages: writes.outages, incidents: incidents, in: observations)
+    let story = StoryTeller(observations, deciding: deciding, ranges: facts.map(\.window))
+    for (index, facts) in facts.enumerated() {
+      analysts[index].rows = story.rows(in: facts.window, serviceEnd: facts.draft.serviceEnd)
+      // An incident that continues earlier ones has their rows already.
+      let earlier = incidents[index].timeline
+      incidents[index].timeline = earlier.isEmpty ? analysts[index].rows : (earlier + analysts[index].rows).inOneOrder
+    }
+    (self.analysts, self.incidents) = (analysts, incidents)
+    rowsOutsideIncidents = story.rows(outside: facts.map(\.window))
+    undatedRows = story.undatedRows
+
     let lines = TroubleReader(observations, version: options.patroniVersion)
     risks = stages.risks(in: lines, besides: incidents, facts, writes: writes)
     let found = LogFindings(observations: observations, incidents: facts, writes: writes.atEnd, options: options)

@@ -43,7 +43,7 @@ struct DiagnosisStages {
     return cluster
   }
 
-  func analysts(of facts: [IncidentFacts], told story: StoryTeller, in cluster: Cluster, settings: [ObservedSetting])
+  func analysts(of facts: [IncidentFacts], in cluster: Cluster, settings: [ObservedSetting])
     -> [IncidentAnalyst]
   {
     let earlier = options.earlier
@@ -53,7 +53,7 @@ struct DiagnosisStages {
     return facts.map {
       IncidentAnalyst(
         facts: $0,
-        rows: story.rows(in: $0.window, serviceEnd: $0.draft.serviceEnd),
+
         clusterName: cluster.name ?? earlier?.clusterName,
         values: values,
         options: options

@@ -26,6 +26,8 @@ public struct Incident: Codable, Hashable, Sendable {
   public var interimLeaders: [InterimLeader]?
   public var timelineFrom: Int?
   public var timelineTo: Int?
+  /// Up to where the new primary had replayed WAL when it was promoted.
+  public var lastReplayedLSN: String?
   public var impact: Impact
   public var phases: [Phase]
   /// Consecutive segments that cover the write outage exactly.
@@ -108,6 +110,7 @@ public struct Incident: Codable, Hashable, Sendable {
     case interimLeaders = "interim_leaders"
     case timelineFrom = "timeline_from"
     case timelineTo = "timeline_to"
+    case lastReplayedLSN = "last_replayed_lsn"
     case impact, phases, downtime
     case otherOutages = "other_outages"
     case whatIf = "what_if"
@@ -302,50 +305,5 @@ public struct SettingAdvice: Codable, Hashable, Sendable {
     self.setting = setting
     self.observed = observed
     self.suggested = suggested
-  }
-}
-
-public struct TimelineEntry: Codable, Hashable, Sendable {
-  public var at: Instant
-  public var uncertainty: Double
-  public var source: String
-  public var component: String
-  public var member: String?
-  public var kind: String
-  public var summary: String
-  public var evidence: Evidence
-
-  public init(
-    at: Instant,
-    uncertainty: Double,
-    source: String,
-    component: String,
-    member: String? = nil,
-    kind: String,
-    summary: String,
-    evidence: Evidence
-  ) {
-    self.at = at
-    self.uncertainty = uncertainty
-    self.source = source
-    self.component = component
-    self.member = member
-    self.kind = kind
-    self.summary = summary
-    self.evidence = evidence
-  }
-
-  private enum CodingKeys: String, CodingKey {
-    case at
-    case uncertainty = "uncertainty_s"
-    case source, component, member, kind, summary, evidence
-  }
-}
-
-extension [TimelineEntry] {
-  /// In time order, and with each line once, since the ranges of incidents can overlap.
-  public var inOneOrder: [TimelineEntry] {
-    var seen: Set<Evidence> = []
-    return filter { seen.insert($0.evidence).inserted }.sorted { $0.at < $1.at }
   }
 }

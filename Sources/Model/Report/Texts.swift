@@ -142,6 +142,7 @@ private struct TextChange {
     change(&incident.rootCause)
     change(&incident.oldPrimary)
     change(&incident.newPrimary)
+    change(&incident.lastReplayedLSN)
     if var leaders = incident.interimLeaders {
       each(&leaders) { change(&$0.member) }
       incident.interimLeaders = leaders
@@ -234,6 +235,9 @@ private struct TextChange {
     change(&entry.member)
     change(&entry.kind)
     change(&entry.summary, .sentence)
+    change(&entry.names.hosts)
+    change(&entry.names.users)
+    change(&entry.names.databases)
     change(&entry.evidence)
   }
 
@@ -261,6 +265,7 @@ private struct TextChange {
 
   func change(_ evidence: inout Evidence) {
     change(&evidence.source)
+    change(&evidence.path)
     change(&evidence.text, .line)
   }
 }

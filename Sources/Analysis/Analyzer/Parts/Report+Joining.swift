@@ -27,7 +27,7 @@ extension Report {
     )
     // The later part may hold some of the earlier lines again, and has counted their repetitions further.
     let rows = ((timelineOutsideIncidents ?? []) + (earlier.timelineOutsideIncidents ?? [])).inOneOrder
-    report.timelineOutsideIncidents = rows.isEmpty ? nil : Array(rows.suffix(Self.mostRowsOutsideIncidents))
+    report.timelineOutsideIncidents = rows.isEmpty ? nil : rows.thinned(to: Self.mostRowsOutsideIncidents)
     report.settingsObserved = settingsObserved.joined(to: earlier.settingsObserved)
     return report
   }

@@ -3,8 +3,8 @@ import Model
 /// Makes the report's description of an incident from its facts, without remedies.
 struct IncidentAnalyst: Sendable {
   let facts: IncidentFacts
-  /// Its range of the timeline.
-  let rows: [TimelineEntry]
+  /// Its range of the timeline, which is told once the incident is known.
+  var rows: [TimelineEntry] = []
   let clusterName: String?
   let values: SettingValues
   let options: CorrelationOptions
@@ -87,6 +87,10 @@ struct IncidentAnalyst: Sendable {
     }
     incident.interimLeaders = interim.isEmpty ? nil : interim
     incident.key = facts.draft.changes.first?.key
+    if let change = facts.draft.changes.last {
+      let promotion = Window(from: change.acquiredAt - Slack.step, to: milestones.writableAt ?? facts.window.to)
+      incident.lastReplayedLSN = facts.observations.endOfReplay(on: change.newPrimary, in: promotion)
+    }
     return incident
   }
 

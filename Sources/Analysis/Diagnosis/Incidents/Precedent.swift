@@ -49,7 +49,7 @@ extension Incident {
     whole.milestones.firstErrorAt = earlier.milestones.firstErrorAt ?? milestones.firstErrorAt
     whole.timelineFrom = earlier.timelineFrom ?? timelineFrom
     whole.timelineTo = timelineTo ?? earlier.timelineTo
-    whole.timeline = (Array(earlier.timeline.prefix(Self.mostEarlierRows)) + timeline).inOneOrder
+    whole.timeline = (earlier.timeline.thinned(to: Self.mostEarlierRows) + timeline).inOneOrder
     whole.findings += earlier.findings.filter { old in
       !findings.contains { $0.code == old.code && $0.member == old.member }
     }

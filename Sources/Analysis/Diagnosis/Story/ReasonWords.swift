@@ -37,6 +37,7 @@ enum ReasonWords {
     "peer_ahead": "another member has more WAL",
     "primary_alive": "another member still runs as primary",
     "quorum": "no quorum",
+    "read_only": "the server is read-only",
     "recovery": "the server is in recovery",
     "refused": "connection refused",
     "renew_failed": "it could not renew the leader lock",

@@ -9,8 +9,20 @@ struct SentenceTemplate {
 
   private static let programs = ["haproxy": "HAProxy", "pgbouncer": "PgBouncer"]
 
-  /// The sentence for one occurrence.
-  func filled(from occurrence: Occurrence) -> String {
+  /// The fields of its gaps outside of brackets, and those within.
+  var fields: (required: [Field], optional: [Field]) {
+    var found: (required: [Field], optional: [Field]) = ([], [])
+    var isOptional = false
+    for piece in text.split(separator: "}") {
+      if let bracket = piece.last(where: { $0 == "[" || $0 == "]" }) { isOptional = bracket == "[" }
+      let names = piece.drop { $0 != "{" }.dropFirst().split(separator: "|").compactMap { Field(rawValue: String($0)) }
+      if isOptional { found.optional += names } else { found.required += names }
+    }
+    return found
+  }
+
+  /// The sentence for one occurrence, as if it lacked the `hidden` fields.
+  func filled(from occurrence: Occurrence, without hidden: Set<Field>) -> String {
     var (rest, sentence) = (Array(text.utf8)[...], [UInt8]())
     var bracket: (start: Int, isFilled: Bool)?
     sentence.reserveCapacity(rest.count * 2)
@@ -19,7 +31,7 @@ struct SentenceTemplate {
       rest = rest[(mark + 1)...]
       if end == "}" {
         let names = words.split(separator: UInt8(ascii: "|")).map { String(decoding: $0, as: UTF8.self) }
-        let value = Self.value(names, from: occurrence)
+        let value = Self.value(names.filter { Field(rawValue: $0).map(hidden.contains) != true }, from: occurrence)
         if value == nil { bracket?.isFilled = false }
         sentence += (value ?? (names.last == "who" ? "a member" : "?")).utf8
       } else {
@@ -40,7 +52,9 @@ struct SentenceTemplate {
     for name in names {
       let found =
         switch name {
-        case "who": occurrence.member
+        case "who": occurrence.member ?? programs[occurrence.component.name]
+        case "upstream": "its upstream"
+        case "command": TypedLine(occurrence)?.command
         case "because": occurrence[.reason].map(ReasonWords.words)
         case "agent": ClusterManager.agents[occurrence.component.name] ?? "Patroni"
         case "program": programs[occurrence.component.name] ?? occurrence.component.name

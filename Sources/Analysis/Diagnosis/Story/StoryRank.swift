@@ -10,13 +10,21 @@ enum StoryRank: Comparable {
   case step
   /// Without it the timeline cannot be understood.
   case keyEvent
+  /// No limit leaves it out before all others.
+  case deciding
 
   init(of occurrence: Occurrence) {
     // An etcd member that starts prints its list of members once for each entry that it replays.
     let isList = occurrence.kind == .dcsMemberChanged && occurrence.action == .voters
-    let isRoutine =
-      isList || occurrence.kind == .poolerServerClosed && Self.routineEnds.contains(occurrence.reason ?? .other)
-    self = isRoutine ? .omitted : Self.ranks[occurrence.kind.number]
+    // Patroni dumps pg_controldata before and after each step of a repair, which tells of no further shutdown.
+    let isDump = occurrence.role == .agent && [.serverWasInterrupted, .serverWasShutDown].contains(occurrence.kind)
+    let isRoutineEnd = occurrence.kind == .poolerServerClosed && Self.routineEnds.contains(occurrence.reason ?? .other)
+    self = isList || isDump || isRoutineEnd ? .omitted : Self.ranks[occurrence.kind.number]
+  }
+
+  init(of row: TimelineEntry) {
+    let usual = EventKind(rawValue: row.kind).map { Self.ranks[$0.number] } ?? .step
+    self = row.deciding == true ? .deciding : usual == .omitted ? .step : usual
   }
 
   /// Ranks by `EventKind.number`.
@@ -31,7 +39,7 @@ enum StoryRank: Comparable {
   private static let keyEvents: Set<EventKind> = [
     .leaderAcquired, .leaderReleased, .leaderDemoted, .promotionFailed, .timelineSelected, .timelineDiverged,
     .operatorRequested, .operatorProceeding, .operatorCommand, .dcsQuorumLost, .dcsFailsafe, .serverReady,
-    .serverBackendCrashed, .serverStartFailed, .serverWasInterrupted, .runtimeExited, .rewindFailed,
+    .serverBackendCrashed, .serverStartFailed, .runtimeExited, .rewindFailed,
     .rewindSucceeded, .cloneSucceeded, .cloneFailed, .replicationWALMissing, .faultDiskFull, .faultDataLost,
     .faultDataCorrupt, .faultSystemIDMismatch, .faultOutOfMemory, .faultConnectionsExhausted, .proxyNoServer,
     .clientRestored, .replicationStreaming, .bootstrapFailed, .agentStartFailed,

@@ -2,33 +2,36 @@ import Algorithms
 import Model
 @_spi(Story) import Timeline
 
-/// The timeline of a cluster's whole log: one row a line, without routine, and with repetitions folded.
+/// The timeline of a cluster's whole log: one row an act, without routine, and with repetitions folded.
 ///
 /// A row restates its line, so it is true whatever the analysis concludes. An incident is a range of the rows.
 struct StoryTeller {
   private let observations: Observations
+  private let deciding: DecidingLines
   private let folds: [StoryFold]
 
-  /// A longer range loses its details first, then its steps; what remains stays in time order.
+  /// The rows of one incident, and those of all other times.
   private static let limit = 120
   /// For so many seconds after an outage, the details of other programs may belong to it; a member may stay away for days.
   private static let aftermath = 900.0
 
   /// No fold reaches across a landmark, or across an end of one of the `ranges` that will be asked for.
-  init(_ observations: Observations, landmarks: [Landmark], ranges: [Window]) {
-    let marks = Set(landmarks.map(\.line.index))
+  init(_ observations: Observations, deciding: DecidingLines, ranges: [Window]) {
     var edges = ranges.map(Self.widened).flatMap { [$0.from, $0.to.map { $0 + Slack.tick }] }.compacted().sorted()[...]
-    var (folding, turns) = (StoryFolding(), RoutineTurns())
+    var (folding, news) = (StoryFolding(), StoryNews())
     for line in observations.events(within: .always) {
       while let edge = edges.first, edge <= line.at {
         edges.removeFirst()
         folding.divide()
       }
-      let isLandmark = marks.contains(line.index)
-      let rank = isLandmark ? .keyEvent : turns.isTurn(line) ? .step : StoryRank(of: line)
-      if rank > .omitted { folding.add(line, rank: rank, isLandmark: isLandmark) }
+      var fold = StoryFold(line, rank: news.rank(of: line))
+      let isLandmark = deciding.isLandmark(line)
+      let isCited = fold.rank > .omitted && deciding.isCited(line)
+      if deciding.isLastWrite(line) { fold.sentence = StoryWords.lastWrite(isAlsoFirst: deciding.isFirstWrite(line)) }
+      if isLandmark || isCited || fold.sentence != nil || deciding.isFirstWrite(line) { fold.rank = .deciding }
+      if fold.rank > .omitted { folding.add(fold, standsAlone: isCited, isLandmark: isLandmark) }
     }
-    (self.observations, folds) = (observations, folding.folds)
+    (self.observations, self.deciding, folds) = (observations, deciding, folding.folds)
   }
 
   /// The rows of an incident.
@@ -38,25 +41,44 @@ struct StoryTeller {
       let isAside = fold.rank == .detail && fold.first.member == nil && fold.first.at > end ?? fold.first.at
       return !isAside
     }
-    return Self.thinned(own).map(entry)
+    return rows(of: own)
   }
 
-  /// The rows that belong to no incident; of too many, the newest of each rank stay.
+  /// The rows that belong to no incident.
   func rows(outside windows: [Window]) -> [TimelineEntry] {
     let inside = RangeSet(windows.map(places))
-    let others = folds.indices.reversed().filter { !inside.contains($0) }.map { folds[$0] }
-    return Self.thinned(others).reversed().map(entry)
+    return rows(of: folds.indices.filter { !inside.contains($0) }.map { folds[$0] })
   }
 
-  /// The rows of the lines without a time that changed nothing at the end of the log; of too many, the last ones stay.
+  /// The rows of the lines without a time that changed nothing at the end of the log.
   var undatedRows: [TimelineEntry] {
-    var turns = RoutineTurns()
-    let lines = observations.undatedEvents.filter { turns.isTurn($0) || StoryRank(of: $0) > .detail }
-    // Only neighbours are folded, as their order is all that these lines have.
-    let runs = lines.chunked { $0.kind == $1.kind && $0.source == $1.source && $0[.server] == $1[.server] }
-    return runs.suffix(Self.limit).map { run in
-      let (first, last) = (run[run.startIndex], run[run.endIndex - 1])
-      return entry(StoryFold(first: first, last: last, count: first.role == .proxy ? 1 : run.count, rank: .step))
+    var news = StoryNews()
+    var runs: [StoryFold] = []
+    for line in observations.undatedEvents {
+      let rank = deciding.isUndatedLandmark(line) ? .deciding : news.rank(of: line)
+      guard rank > .detail else { continue }
+      guard let place = Self.placeOfSame(as: line, among: runs) else {
+        runs.append(StoryFold(line, rank: rank))
+        continue
+      }
+      runs[place].rank = max(runs[place].rank, rank)
+      runs[place].varying.formUnion(
+        StoryWords.fields(of: line.kind).optional.filter { line[$0] != runs[place].first[$0] }
+      )
+      if line.role != .proxy { runs[place].count += 1 }
+    }
+    return rows(of: runs)
+  }
+
+  /// Only neighbours are folded, as their order is all that lines without a time have.
+  ///
+  /// HAProxy prints `is DOWN` and `has no server available` to its console, and then both again to syslog.
+  private static func placeOfSame(as line: Occurrence, among runs: [StoryFold]) -> Int? {
+    let reach = line.role == .proxy && [line.kind, runs.last?.first.kind].contains(.proxyNoServer) ? 2 : 1
+    return runs.indices.suffix(reach).last { place in
+      let other = runs[place].first
+      return other.kind == line.kind && other.source == line.source && other[.server] == line[.server]
+        && other[.backend] == line[.backend] && (place == runs.count - 1 || runs.last?.first.kind != .proxyServerUp)
     }
   }
 
@@ -68,48 +90,40 @@ struct StoryTeller {
     return start..<max(start, folds.partitioningIndex { $0.first.at > range.to ?? $0.first.at })
   }
 
-  private static func thinned(_ folds: [StoryFold]) -> [StoryFold] {
-    guard folds.count > limit else { return folds }
-    let kept = folds.indices.sorted { (folds[$1].rank, $0) < (folds[$0].rank, $1) }.prefix(limit)
-    return kept.sorted().map { folds[$0] }
+  private func rows(of folds: [StoryFold]) -> [TimelineEntry] {
+    guard folds.count > Self.limit else { return folds.map(entry) }
+    let groups = folds.map { fold in
+      let writer = fold.first.member ?? observations.name(of: fold.first.source)
+      return RowLimit.Row(group: [fold.first.kind.rawValue, writer], rank: fold.rank)
+    }
+    let kept = RowLimit.kept(of: groups, limit: Self.limit)
+    guard kept.count < folds.count else { return folds.map(entry) }
+    return RowLimit.rows(at: kept, omitting: folds.count - kept.count) { entry(folds[$0]) }
   }
 
   private func entry(_ fold: StoryFold) -> TimelineEntry {
-    let occurrence = fold.first
-    let isSpread = observations.coverage.hasTime(fold.last) && fold.last.at != occurrence.at
+    let line = fold.first
+    let isSpread = observations.coverage.hasTime(fold.last) && fold.last.at != line.at
     let repetition = fold.count > 1 ? " ×\(fold.count)\(isSpread ? " until \(fold.last.at.timeOfDay)" : "")" : ""
-    return TimelineEntry(
-      at: occurrence.at,
-      uncertainty: occurrence.uncertainty,
-      source: observations.name(of: occurrence.source),
-      component: occurrence.component.name,
-      member: occurrence.member,
-      kind: occurrence.kind.rawValue,
-      summary: StoryWords.sentence(for: occurrence) + repetition,
-      evidence: observations.evidence(occurrence)
+    var entry = TimelineEntry(
+      at: line.at,
+      uncertainty: line.uncertainty,
+      source: observations.name(of: line.source),
+      component: TypedLine(line)?.program ?? line.component.name,
+      member: line.member,
+      kind: line.kind.rawValue,
+      summary: (fold.sentence ?? StoryWords.sentence(for: line, without: fold.varying)) + repetition,
+      evidence: observations.evidence(line)
     )
-  }
-}
-
-/// Finds the routine lines that tell something new, because they differ from the one before.
-private struct RoutineTurns {
-  /// By member, the leader in its last heartbeat.
-  private var leaders: [String?: String] = [:]
-  private var failingClients: Set<SourceID> = []
-
-  mutating func isTurn(_ line: Occurrence) -> Bool {
-    switch line.kind {
-    case .agentHeartbeat:
-      let followed = line.statedRole == .replica ? line[.leader] : nil
-      guard let leader = followed ?? (line.statedRole == .leader ? line.member : nil) else { return false }
-      let before = leaders.updateValue(leader, forKey: line.member)
-      return followed != nil && before != nil && before != leader
-    case .clientWriteFailed:
-      failingClients.insert(line.source)
-      return false
-    case .clientWriteSucceeded: return failingClients.remove(line.source) != nil
-    case .serverParameterChanged: return line[.host] != nil
-    default: return false
-    }
+    entry.count = fold.count > 1 ? fold.count : nil
+    entry.deciding = fold.rank == .deciding ? true : nil
+    let lists = [Field.host, .name, .member, .members, .leader].compactMap { line[$0] }
+    let hosts = lists.flatMap { $0.split { ", ()\"".contains($0) } }.map(String.init)
+    // `FIRST 1 (pg2, pg3)` and the IDs of etcd's members name no host.
+    entry.names.hosts =
+      line.role == .dcs ? [] : hosts.filter { $0.contains(where: \.isLowercase) && entry.summary.contains($0) }
+    entry.names.users = [line[.user]].compactMap(\.self)
+    entry.names.databases = [line[.database]].compactMap(\.self)
+    return entry
   }
 }

@@ -6,9 +6,9 @@ enum StoryWords {
   /// The text of the sentence for every kind of event that the timeline can show.
   static let sentences: [EventKind: String] = [
     // What Patroni does beside its server.
-    .agentStarted: "{agent}[ {version}] starts on {who}",
-    .agentStopping: "{agent} stops on {who}",
-    .agentStartFailed: "{agent} cannot start on {who}[: {error}]",
+    .agentStarted: "{agent} on {who} starts[ (version {version})]",
+    .agentStopping: "{agent} on {who} stops",
+    .agentStartFailed: "{agent} on {who} cannot start[: {error}]",
     .agentSlow: "{agent} on {who} needs longer than loop_wait for one loop",
     .agentException: "{agent} on {who} hits an unexpected error[: {error}]",
     .agentServerUnresponsive: "PostgreSQL on {who} does not answer {agent}[: {error}]",
@@ -26,8 +26,8 @@ enum StoryWords {
     .leaderKept: "{who} stays primary without a renewed leader lock[: {because}]",
     .candidateRefused: "{who} does not try to become leader[: {because}]",
     .candidatePeerRefused: "{who} finds {member} unfit to lead[: {because}]",
-    .candidatePeerAnswered: "{agent} on {member} answers {who}",
-    .candidatePeerUnreachable: "{agent} on {member|host} does not answer {who}[: {because}]",
+    .candidatePeerAnswered: "{who} gets an answer from {member}",
+    .candidatePeerUnreachable: "{who} gets no answer from {member|host}[: {because}]",
     .promotionRequested: "{who} receives a promote request",
     .promotionWaiting: "{agent} on {who} waits for the promotion to finish",
     .promotionFailed: "the promotion of {who} is abandoned[: {because}]",
@@ -35,13 +35,13 @@ enum StoryWords {
     .operatorProceeding: "{who} carries out the request[: {action}]",
     .operatorRefused: "the {action} is refused[: {because}]",
     .operatorCompleted: "{who} has taken over as requested",
-    .operatorCommand: "command: {text|action}",
+    .operatorCommand: "command: {command|text|action}",
     .operatorAnswered: "result of the command: {action}[ {state}][: {error}]",
     // The DCS, as Patroni and as its own members see it.
     .dcsUnreachable: "{who} cannot reach the DCS",
     .dcsLeaseLost: "{who} loses its session with the DCS",
     .dcsFailsafe: "{who} stays primary in failsafe mode",
-    .dcsStarting: "a member of the DCS[, {name},] starts",
+    .dcsStarting: "a member of the DCS starts[ as {name}]",
     .dcsReady: "a member of the DCS accepts clients",
     .dcsStopping: "a member of the DCS stops",
     .dcsElectionStarted: "a member of the DCS starts an election[ for term {term}]",
@@ -68,7 +68,7 @@ enum StoryWords {
     .serverWasShutDown: "PostgreSQL on {who} had been shut down cleanly",
     .serverWasInterrupted: "PostgreSQL on {who} finds data that was not shut down cleanly",
     .serverCrashRecovery: "{who} runs crash recovery",
-    .serverBackendCrashed: "a server process crashes on {who}[ (signal {signal})]",
+    .serverBackendCrashed: "{who} loses a server process in a crash[ (signal {signal})]",
     .serverResettingSessions: "{who} ends all sessions after the crash",
     .serverReinitializing: "PostgreSQL on {who} reinitialises after the crash",
     .serverRefusedSession: "{who} rejects client connections[: {because}]",
@@ -80,19 +80,19 @@ enum StoryWords {
     .recoveryConsistent: "{who} reaches a consistent state",
     .recoveryWaitingForWAL: "{who} has replayed all its WAL and waits for more",
     .recoveryRedoDone: "{who} has replayed its WAL up to {lsn}",
-    .recoveryLastTransaction: "last transaction that {who} has replayed: {time}",
+    .recoveryLastTransaction: "{who} has replayed commits up to {time}",
     .recoveryCompleted: "{who} leaves recovery",
     .recoveryPaused: "{who} pauses recovery[: {because}]",
     .timelineSelected: "{who} starts timeline {timeline}",
-    .timelineLocal: "{who} is at {lsn}[ on timeline {timeline}]",
+    .timelineLocal: "{who} is[ on timeline {timeline}] at {lsn}",
     .timelineOfLeader: "{who} finds the leader on timeline {timeline}",
     .timelineEnded: "{who} learns that the old timeline[ {timeline}] ended[ at {lsn}]",
     .timelineDiverged: "{who} has diverged from the new timeline",
     // Streams between members.
     .replicationStreaming: "{who} streams WAL[ on timeline {timeline}]",
     .replicationBroken: "{who} loses its replication stream",
-    .replicationConnectFailed: "{who} cannot connect to its upstream[ {host}][: {because}]",
-    .replicationTerminated: "the upstream of {who} ends the replication stream",
+    .replicationConnectFailed: "{who} cannot reach {host|upstream}[: {because}]",
+    .replicationTerminated: "{who} gets the end of the stream from its upstream",
     .replicationReceiverStopped: "the WAL receiver on {who} stops",
     .replicationSenderStopped: "{who} stops streaming to a standby[: {because}]",
     .replicationConsumerLost: "{who} reports that WAL needed for logical replication is gone",
@@ -105,8 +105,8 @@ enum StoryWords {
     .replicationConflict: "replay on {who} conflicts with queries",
     // Rewind, copies of data, the first start of a cluster.
     .rewindStarted: "pg_rewind starts on {who}",
-    .rewindDiverged: "pg_rewind finds where {who} diverged[: {lsn}][ on timeline {timeline}]",
-    .rewindSucceeded: "pg_rewind succeeds on {who}",
+    .rewindDiverged: "{who} has diverged[ at {lsn}][ on timeline {timeline}]",
+    .rewindSucceeded: "{who} is rewound",
     .rewindNotRequired: "{who} needs no rewind",
     .rewindFailed: "pg_rewind fails on {who}[: {error}]",
     .rewindImpossible: "pg_rewind cannot be used on {who}[: {because}]",
@@ -133,7 +133,7 @@ enum StoryWords {
     .faultConfiguration: "{who} has a wrong setting[: {error}]",
     .faultOther: "{who} reports an error[: {error}]",
     // What clients met.
-    .clientWriteFailed: "write fails[: {error}]",
+    .clientWriteFailed: "write fails[: {because|error}]",
     .clientFailed: "client fails[: {error}]",
     .clientReadFailed: "read fails[: {error}]",
     .clientRestored: "client works again[ after {count} failures]",
@@ -156,7 +156,7 @@ enum StoryWords {
     .poolerResumed: "{program} is resumed[ for {database}][ ({action})]",
     .poolerCommandRefused: "{program} refuses a command[: {error}]",
     // Containers, units and hosts.
-    .runtimeExited: "the container or unit {name|who} ends[ with exit code {code}]",
+    .runtimeExited: "{name|who} exits[ with code {code}][ (signal {signal})]",
     .runtimeStateChanged: "{name|who} is {state}",
     .runtimeStoppingAll: "someone stops all containers",
     // What tools list.
@@ -174,7 +174,7 @@ enum StoryWords {
     .clientWriteSucceeded: "writes work again",
   ]
 
-  /// Sentences for the reasons or actions for which that of their kind would be wrong or vague.
+  /// Sentences for the reasons, actions or codes for which that of their kind would be wrong or vague.
   static let exceptions: [EventKind: [String: String]] = [
     .leaderRenewed: [
       "promote": "{who} renews the leader lock during its promotion",
@@ -190,13 +190,28 @@ enum StoryWords {
     .cloneDataRemoved: ["renamed": "the data directory of {who} is renamed"],
     .faultConnectionsExhausted: ["pool": "{program} takes a connection from its reserve pool"],
     .faultOutOfMemory: ["shared_memory": "no shared memory left on {who}"],
+    .runtimeExited: ["137": "{name|who} is killed (exit code 137)"],
     .proxyServerDown: ["drain": "{program} sends no new connections to {backend}/{server}"],
   ]
 
-  static func sentence(for occurrence: Occurrence) -> String {
-    let exception = exceptions[occurrence.kind]?[occurrence[.reason] ?? occurrence[.action] ?? ""]
+  private static let fieldsByKind = EventKind.allCases.map {
+    SentenceTemplate(text: sentences[$0] ?? turns[$0] ?? "").fields
+  }
+
+  static func fields(of kind: EventKind) -> (required: [Field], optional: [Field]) { fieldsByKind[kind.number] }
+
+  /// One write may both end an outage and be the last before the next.
+  static func lastWrite(isAlsoFirst: Bool) -> String {
+    isAlsoFirst ? "one write works between two outages" : "last write before the outage"
+  }
+
+  static func sentence(for occurrence: Occurrence, without hidden: Set<Field> = []) -> String {
+    let exception = exceptions[occurrence.kind].flatMap { own in
+      [Field.reason, .action, .code].lazy.compactMap { own[occurrence[$0] ?? ""] }.first
+    }
     return (exception ?? sentences[occurrence.kind] ?? turns[occurrence.kind]).map(SentenceTemplate.init)?.filled(
-      from: occurrence
+      from: occurrence,
+      without: hidden
     )
       ?? occurrence.text
   }

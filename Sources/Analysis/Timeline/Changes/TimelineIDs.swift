@@ -66,3 +66,10 @@ extension Observations {
     return reported?.fields.integer(.timeline) ?? seen.compactMap { $0.fields.integer(.timeline) }.max()
   }
 }
+
+extension Observations {
+  /// The position in a member's last `redo done at 0/4015E88` within a time.
+  package func endOfReplay(on member: String, in window: Window) -> String? {
+    occurrences.last(.recoveryRedoDone, member: member, in: window)?[.lsn]
+  }
+}

@@ -40,6 +40,9 @@ public struct Occurrence: Hashable, Sendable {
   }
   /// The line without its framing.
   @_spi(Story) public var text: String { log.events[index].event.text }
+  /// The parser's name for the line.
+  @_spi(Story) public var message: String { log.events[index].event.message }
+
   /// The width of the interval that contains the instant, in seconds.
   public var uncertainty: Double { log.events[index].uncertainty }
   /// Whether a server reports it about one of its standbys, not about itself.

@@ -21,7 +21,13 @@ public struct NameCollector: Sendable {
     for table in report.incidents.flatMap({ $0.impact.lostWrites.wal?.tables ?? [] }) {
       for name in [table.database, table.name] { add(name, as: .database) }
     }
-    paths.formUnion(report.input.sources.map(\.path).filter { $0.contains("/") })
+    let rows = report.incidents.flatMap(\.timeline) + (report.timelineOutsideIncidents ?? [])
+    for row in rows {
+      for name in row.names.hosts { addName(name, .node) }
+      for name in row.names.users { addName(name, .user) }
+      for name in row.names.databases { addName(name, .database) }
+    }
+    paths.formUnion((report.input.sources.map(\.path) + rows.compactMap(\.evidence.path)).filter { $0.contains("/") })
     let steps = (report.plan ?? []) + report.remediation + report.incidents.flatMap(\.remediation)
     for command in Set(steps.flatMap { $0.commands + $0.verify }).sorted() { addArguments(of: command) }
   }

@@ -46,7 +46,9 @@ extension Redactor {
         if origin == .command || origin == .step { text = unknownWords.hidden(inPathsOf: text) }
       }
     }
+    // An id that was derived from a name would let a reader test guesses of it.
     let cluster = redacted.cluster.name
+    guard cluster != report.cluster.name else { return redacted }
     for (index, incident) in redacted.incidents.enumerated() {
       let id = Incident.identifier(cluster: cluster, kind: incident.kind, startedAt: incident.startedAt)
       redacted.incidents[index].id = id

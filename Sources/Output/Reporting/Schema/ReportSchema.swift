@@ -153,6 +153,7 @@ private let contract = """
     source text: The source's name: a service, a pod, a file
     line count: The 1-based line number in that input
     at instant?
+    path text?+: The file with the line, if several files have lines of this source
     text text: The line itself
   $finding: A condition that the lines show
     code FindingCode
@@ -182,6 +183,7 @@ private let contract = """
     interim_leaders [interim_leader]?+: The members that led between those two
     timeline_from count?
     timeline_to count?
+    last_replayed_lsn text?+: Up to where the new primary had replayed WAL when it was promoted
     impact impact
     phases [phase]: They may overlap
     downtime [downtime_segment]: Consecutive segments that partition the write outage exactly
@@ -279,6 +281,8 @@ private let contract = """
     kind text
     summary text
     evidence evidence
+    count count?+: The number of acts, if there are several
+    deciding flag?+: True for a landmark, an edge of an outage, or a line on which the cause or a long wait rests
   $remedy: What to do about findings
     code RemedyCode
     urgency Urgency

@@ -23,6 +23,8 @@ let summaryContract = """
     ended_at instant?
     old_primary text?
     new_primary text?
+    timeline_to count?+: The ID of the new timeline
+    last_replayed_lsn text?+: Up to where the new primary had replayed WAL when it was promoted
     write_outage_s length?: The longest time without writes; a lower bound where the title says so
     total_write_outage_s length?+: All its times without writes, one that has not ended as far as the log goes
     clients text?: null where title and timeline say it all
