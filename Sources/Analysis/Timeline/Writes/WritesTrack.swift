@@ -195,7 +195,11 @@ package struct WritesTrack: Sendable {
     // The log may end before a client that has lost its connection has tried again.
     let isFresh = observations.lastAt < last.at + ClientTime.timeout && run.contains { $0.shows(.connectionError) }
     let isTelling = run.count > 2 || isFresh || isUnclear && observations.isLastAttempt(last)
-    guard !isOver, !isStarting, isTelling else { return }
+    // A service that is not known to use the cluster, and that logs errors between its successes, has not begun to fail.
+    let lastSuccess = isUnclear ? observations.lastSuccess(of: last.source)?.index : nil
+    let failsNowAndThen =
+      lastSuccess.map { $0 > run[0].index && $0 < last.index && run.after(index: $0).count <= 2 } ?? false
+    guard !isOver, !isStarting, isTelling, !failsNowAndThen || isFresh else { return }
     // One client's failures are no outage while another one writes.
     let hasOtherWritten = !observations.clients.writesSucceeded.within(span.widened(bySeconds: -Slack.step)).isEmpty
     guard !observations.clients.wouldShow(span), !hasOtherWritten || !near.isEmpty else {
