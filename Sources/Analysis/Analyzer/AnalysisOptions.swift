@@ -14,6 +14,8 @@ public struct AnalysisOptions: Sendable {
   public var version: String
   /// What the user says of clients without a parser, by the names of their sources.
   public var clients: [String: ClientUse] = [:]
+  /// The name of the cluster, for the report and its commands; it replaces the one in the logs.
+  public var clusterName: String?
   /// The hosts from which logs were fetched.
   public var hosts: [HostFacts] = []
   /// What the running cluster has answered after its logs were fetched.

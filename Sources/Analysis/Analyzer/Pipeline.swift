@@ -93,6 +93,7 @@ struct Pipeline {
     var draft = judged
     var context = draft.past.advise(after: draft.log)
     context.learn(fromAnswersTo: draft.log)
+    if let name = options.clusterName { context.name(cluster: name) }
     context.startAdvice = draft.lines.startAdvice(onlyCauses: false)
     context.causeAdvice = draft.lines.startAdvice(onlyCauses: true)
     draft.addFollowUps(by: context)
@@ -110,9 +111,13 @@ struct Pipeline {
     let entries = zip(draft.sources, log.coverage).map(SourceReports.Entry.init)
     let outlook =
       options.keepsOutlook ? Outlook(of: log, report, sources: summaries(of: stretch), after: draft.past.chain) : nil
+    // The ids of incidents rest only on a listing or a file, so that they stay when a mention or an option comes and goes.
+    var named = report
+    named.cluster.name = options.clusterName ?? report.cluster.name ?? context.clusterName
     let result = AnalysisResult(
-      report: report,
-      timelines: options.keepsTimelines ? [log.observations.timeline(named: log.cluster.name, writes: log.writes)] : [],
+      report: named,
+      timelines: options.keepsTimelines
+        ? [log.observations.timeline(named: named.cluster.name, writes: log.writes)] : [],
       outlook: outlook,
       sourceReports: SourceReports(entries: Dictionary(uniqueKeysWithValues: zip(stretch.sources, entries)))
     )

@@ -259,7 +259,7 @@ package struct CaseBuilder {
       return bare
     }
     let clients = options.clients.sorted { $0.key < $1.key }.map { (redactor.renamed($0.key), $0.value) }
-    return CaseOptions(
+    var stored = CaseOptions(
       since: options.since,
       until: options.until,
       zones: options.clocks.zones.map { "\(redactor.renamed($0.key))=\($0.value)" }.sorted(),
@@ -269,6 +269,8 @@ package struct CaseBuilder {
       hosts: redactor.hidesNames || hosts.isEmpty ? nil : hosts,
       configuration: redactor.hidesNames ? nil : configuration
     )
+    stored.cluster = options.clusterName.map(redactor.renamed)
+    return stored
   }
 
   /// The report on the redacted lines; warns if its incidents or steps differ from those of `whole`.

@@ -65,6 +65,8 @@ public struct CaseOptions: Codable, Hashable, Sendable {
   public var quietPeriod: Double
   public var namespace: String?
   public var clients: [String: ClientUse]?
+  /// The name that the user has given to the cluster.
+  public var cluster: String?
   /// Nil if no host was asked, or names are hidden.
   public var hosts: [HostFacts]?
   /// Nil if there was none, or names are hidden.
@@ -93,7 +95,7 @@ public struct CaseOptions: Codable, Hashable, Sendable {
   }
 
   private enum CodingKeys: String, CodingKey {
-    case since, until, zones, year, namespace, clients, hosts, configuration
+    case since, until, zones, year, namespace, clients, cluster, hosts, configuration
     case quietPeriod = "quiet_period_s"
   }
 }

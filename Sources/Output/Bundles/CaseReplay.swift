@@ -134,6 +134,7 @@ extension CaseOptions {
     options.correlation.quietPeriod = quietPeriod
     options.correlation.origin[.namespace] = namespace
     options.hosts = hosts ?? []
+    options.clusterName = options.clusterName ?? cluster
     options.configuration = configuration
     options.clients.merge(clients ?? [:]) { given, _ in given }
     return options

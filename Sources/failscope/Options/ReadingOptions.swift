@@ -22,6 +22,9 @@ struct ReadingOptions: ParsableArguments {
   @Option(name: .customLong("client"), help: Self.clientHelp, transform: OptionValues.client)
   var clients: [SourceUse] = []
 
+  @Option(help: ArgumentHelp("Name of the cluster, for tickets and commands.", valueName: "name"))
+  var cluster: String?
+
   @Option(help: ZoneOption.help)
   var displayTimezone: String?
 
@@ -49,6 +52,7 @@ struct ReadingOptions: ParsableArguments {
   var hosts: [HostFacts]?
 
   func validate() throws {
+    guard cluster?.isEmpty != true else { throw ValidationError("--cluster is empty.") }
     try ZoneOption.apply(displayTimezone)
     try ParserOptions.require(parserDirectories)
   }
@@ -61,6 +65,7 @@ struct ReadingOptions: ParsableArguments {
       parserDirectories: ParserDirectories.all(with: parserDirectories),
       version: Version.current
     )
+    options.clusterName = cluster
     for client in clients { options.clients[client.source] = client.use }
     return options
   }

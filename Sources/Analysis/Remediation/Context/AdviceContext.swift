@@ -183,3 +183,13 @@ struct StoreOutlook: Hashable, Sendable {
   /// Whether no line shows its type.
   var isUnknown: Bool { name == nil && members.isEmpty && lostMembers.isEmpty }
 }
+
+extension AdviceContext {
+  /// The name that commands give to patronictl.
+  package var clusterName: String? { scope ?? placeholders["CLUSTER"] }
+
+  package mutating func name(cluster name: String) {
+    scope = name
+    placeholders["CLUSTER"] = ShellWord.isPlain(name) ? name : nil
+  }
+}
