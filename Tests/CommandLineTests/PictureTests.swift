@@ -6,7 +6,7 @@ struct PictureTests {
   private let sample = "samples/seed-rejoin-failed"
 
   @Test func theLanesNameThePhasesAndTheirTimelines() throws {
-    let lines = try failscope("timeline \(sample)").output.split(separator: "\n")
+    let lines = try failscope("timeline --full \(sample)").output.split(separator: "\n")
     let captions = [
       "promotion": "pg2, 15.1 s, timeline 1 → 3", "read-only window": "pg2, 11.1 s",
       "timeline split": "not on timeline 3",
@@ -16,7 +16,7 @@ struct PictureTests {
   }
 
   @Test func aPeriodHasOnlyItsPhases() throws {
-    let output = try failscope("timeline \(sample) --since 21:57:50").output
+    let output = try failscope("timeline --full \(sample) --since 21:57:50").output
     #expect(output.contains("promotion") && !output.contains("detection"))
     #expect(output.contains("accepts writes") && !output.contains("takes the leader lock"))
   }

@@ -43,7 +43,7 @@ struct TimelineTests {
     }
     let start =
       "oak | 2026-05-12 10:00:00.000 UTC [7] LOG:  started streaming WAL from primary at 0/3000000 on timeline 1\n"
-    let output = try failscope("timeline --width 200", input: .text(start + turns.joined())).output
+    let output = try failscope("timeline --full --width 200", input: .text(start + turns.joined())).output
     #expect(output.contains("timeline 1 → 2") && output.contains("timeline 2 → 3"))
   }
 
@@ -61,9 +61,9 @@ struct TimelineTests {
     #expect(!output.contains("pg2") && !output.contains("192.168.100."))
   }
 
-  @Test(arguments: [40, 80, 200])
-  func fitsTheWidth(width: Int) throws {
-    let lines = try failscope("timeline samples/seed-rejoin-failed --ascii --width \(width)").output.split(
+  @Test(arguments: [40, 80, 200], ["", "--full"])
+  func fitsTheWidth(width: Int, form: String) throws {
+    let lines = try failscope("timeline samples/seed-rejoin-failed --ascii --width \(width) \(form)").output.split(
       separator: "\n"
     )
     #expect(lines.count > 10 && lines.allSatisfy { $0.count <= width && $0.allSatisfy(\.isASCII) })
@@ -105,7 +105,7 @@ struct TimelineTests {
       let line = "2026-05-12 10:00:00.000 UTC [\(host.suffix(1))] LOG:  database system is shut down\n"
       _ = try scratch.write(line, to: "\(host)/var/log/postgresql/postgresql-Mon.log")
     }
-    let output = try failscope(["timeline", scratch.url.path]).output
+    let output = try failscope(["timeline", "--full", scratch.url.path]).output
     #expect(output.contains("server db1") && output.contains("server db2"))
   }
 }

@@ -228,7 +228,7 @@ extension Report {
     if title.count > 100 { found.append("the title is too long") }
     let tickets = [markdown(self, isShort: true), markdown(self), jira(self, isShort: true)]
     let headings = tickets.map { $0.prefix { $0 != "\n" }.replacing(/^h1|&[a-z]+;/, with: "") }
-    if headings.contains(where: { letters(String($0)) != letters(title) }) {
+    if headings.contains(where: { letters(String($0)) != letters((cluster.name ?? "") + title) }) {
       found.append("a ticket has another title")
     }
     if (tickets + [summary]).contains(where: { $0.contains("--full") }) { found.append("a ticket refers to --full") }

@@ -103,7 +103,7 @@ struct ExchangeTests {
     var report = Report.failover
     report.incidents = Array(repeating: report.incidents[0], count: incidents)
     let head = markdown(report).split(separator: "\n").prefix { $0 != "<details>" }.filter { !$0.hasPrefix("|") }
-    #expect(head.count <= (incidents == 1 ? 11 : 13))
+    #expect(head.count <= (incidents == 1 ? 12 : 14))
   }
 
   @Test func everyStepOfALongPlanHasItsPlainCommand() throws {
@@ -155,7 +155,7 @@ struct ExchangeTests {
     let text = gitLabTimeline(.failover)
     let command = try #require(text.firstRange(of: "docker start pg1"))
     let action = try #require(text.firstRange(of: "\n/timeline "))
-    #expect(text.hasPrefix("# Failover") && command.upperBound < action.lowerBound)
+    #expect(text.hasPrefix("# postgres-cluster: Failover") && command.upperBound < action.lowerBound)
   }
 
   @Test("A quick action is one line of at most 280 characters, with a bar before its minute only")

@@ -9,20 +9,22 @@ struct TimelineCommand: ParsableCommand {
   enum Format: String, OutputFormat {
     case terminal
     case json
+    case markdown
   }
 
   static let name = "timeline"
   static let configuration = CommandConfiguration(
     commandName: name,
-    abstract: "Show what all programs logged in one order, below a chart of the states.",
+    abstract: "List what happened, as for a post-mortem.",
     usage: "failscope timeline [<options>] [<path> ...]",
     discussion: """
-      Each cluster gets a chart, with a lane for each subject and each phase. Below it stands the timeline: a row for \
-      each event of any program, with its line, and the phases where they begin.
+      Each incident gets about a dozen rows from the logs of all programs, its cause, and whether data was lost. With \
+      --full, there is a row for each event with its line, below a chart of the states and phases.
 
       EXAMPLES:
         docker compose logs | failscope timeline
-        failscope timeline incident/ --since 21:57 --until 21:59
+        failscope timeline incident/ -o timeline.md
+        failscope timeline incident/ --full --since 21:57 --until 21:59
         failscope timeline incident/ --incident 2 --redact all
         failscope timeline incident/ --format json | jq '.clusters[].rows[]'
 
@@ -45,8 +47,21 @@ struct TimelineCommand: ParsableCommand {
   )
   var incident: Int?
 
-  @Option(help: "terminal: chart and rows. json: the spans of each track, and the rows.")
-  var format = Format.terminal
+  @Option(
+    name: .customLong("format"),
+    help: "json has all rows, and the spans of each track. (default: by the name of the output file, else terminal)"
+  )
+  var chosenFormat: Format?
+
+  @Flag(help: "Show all events with their lines, and the chart. On a terminal, they open in $PAGER.")
+  var full = false
+
+  @Option(
+    name: [.customShort("o"), .long],
+    help: ArgumentHelp("Write the timeline to FILE instead of standard output.", valueName: "file"),
+    completion: .file()
+  )
+  var output: String?
 
   @Flag(name: .customLong("json"), help: .json)
   var wantsJSON = false
@@ -64,26 +79,43 @@ struct TimelineCommand: ParsableCommand {
   var ascii = false
 
   mutating func validate() throws {
-    if wantsJSON { format = try format.replacedByJSON() }
+    if wantsJSON { chosenFormat = try chosenFormat?.replacedByJSON() ?? .json }
+    guard chosenFormat == nil, let implied = output.flatMap(ReportFormat.init(fileName:)) else { return }
+    guard let format = Format(rawValue: implied.rawValue) else {
+      throw ValidationError("The timeline has no format \(implied.rawValue). 'failscope analyze' writes it.")
+    }
+    chosenFormat = format
   }
 
   func run() throws {
+    try input.refuseOverwriting(output)
     let run = try AnalysisRun(FetchedLogs(input, reading), keepsTimelines: true)
     var (report, _, timelines) = redaction.plan.applied(to: run.result)
     try report.choose(incident: incident)
     let hasPeriod = input.since != nil || input.until != nil
     if hasPeriod { report.limitRows(to: timelines) }
-    let (stories, display) = (ClusterStory.all(in: report, timelines: timelines), Display.standardOutput)
-    let options = TerminalOptions(width: display.width(width), color: display.isColored(color), ascii: ascii)
-    if run.result.isRecognised || format == .json {
-      try StandardOutput.whileRead {
-        try StandardOutput.write(format == .json ? stories.json.text : stories.terminalText(options))
-      }
+    if run.result.isRecognised || chosenFormat == .json {
+      try StandardOutput.whileRead { try write(ClusterStory.all(in: report, timelines: timelines)) }
     }
     try run.requireRecognition()
     if hasPeriod, timelines.allSatisfy(\.lanes.isEmpty) {
       Complaint.write("no line shows a state in the chosen time. Check --since and --until.")
     }
+  }
+
+  private func write(_ stories: [ClusterStory]) throws {
+    let file = output == "-" || output == "/dev/stdout" ? nil : output
+    let display = file == nil ? Display.standardOutput : .file
+    let options = TerminalOptions(width: display.width(width), color: display.isColored(color), ascii: ascii)
+    let text =
+      switch chosenFormat ?? .terminal {
+      case .terminal: full ? stories.fullText(options) : stories.shortText(options)
+      case .markdown: stories.markdown(isFull: full)
+      case .json: stories.json.text
+      }
+    if let file { return try System.saveResult(Array(text.utf8), to: file) }
+    if full, chosenFormat ?? .terminal == .terminal, display.isTerminal, Pager.show(Array(text.utf8)) { return }
+    try StandardOutput.write(text)
   }
 }
 

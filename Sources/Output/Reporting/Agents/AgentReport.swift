@@ -66,7 +66,7 @@ struct AgentPage {
         rows(timeline.table.rows) { $0.line($1.filter { !$0.isEmpty }.list(separator: " ")) }
       case .entries(let entries): rows(entries) { $0.entry($1) }
       case .lines(let lines): rows(lines) { $0.line("\($1.place) \($1.text)", limit: Self.maxLogLineLength) }
-      case .chart: break
+
       }
     }
   }

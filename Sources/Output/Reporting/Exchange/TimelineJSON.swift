@@ -19,17 +19,22 @@ extension [ClusterStory] {
     func value(_ lane: ClusterTimeline.Lane) -> JSONValue {
       ["subject": .string(lane.subject.rawValue), "member": text(lane.member), "spans": .array(lane.spans.map(value))]
     }
-    func value(_ row: TimelineEntry) -> JSONValue {
+    func value(_ row: TimelineEntry, in story: ClusterStory, isShort: Bool) -> JSONValue {
       [
         "at": text(row.evidence.at == nil ? nil : row.at.rfc3339), "uncertainty_s": .number(row.uncertainty),
         "member": text(row.member), "component": text(row.component), "kind": text(row.kind),
-        "summary": text(row.summary), "source": text(row.evidence.source), "line": .integer(row.evidence.line),
+        "summary": text(row.summary), "source": text(row.evidence.source),
+        "path": text(row.evidence.path ?? story.paths[row.evidence.source]),
+        "line": .integer(row.evidence.line),
+        "count": .integer(row.count ?? 1),
+        "short": .boolean(isShort),
       ]
     }
     let clusters: [JSONValue] = map { story in
-      [
+      let short = story.shortRows
+      return [
         "name": text(story.states.name), "tracks": .array(story.states.lanes.map(value)),
-        "rows": .array(story.rows.map(value)),
+        "rows": .array(story.rows.map { value($0, in: story, isShort: short.contains($0)) }),
       ]
     }
     return ["schema": "failscope.timeline/1", "clusters": .array(clusters)]

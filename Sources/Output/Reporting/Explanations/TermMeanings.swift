@@ -116,6 +116,71 @@ let terms: Glossary = """
     It is 30 seconds by default; --quiet-period changes it.
   bundle: A file with the log lines around the incidents and their report
     `failscope bundle` writes it, so that others can analyze the same incident.
+  wait: A part of a write outage in which clients waited for one thing
+    "Why so long" names the long waits, and "Where the time went" all of them.
+    See critical_path, phase
+  trouble: A line that reports a problem, with its meaning
+    It is quoted where it adds something to the title and the cause.
+    See notable
+  known: A cause or a message that a rule for a known problem explains
+    The rules are in the parser files, with the versions to which they apply.
+    See parser
+  also: A further fact beside the incident that is explained
+    The full report has its lines.
+    See finding, notable
+  missing: Lines that would change the answer, but are not in the input
+    The command below that row fetches them, if failscope can tell how.
+    See coverage
+  note: A warning about the input, such as a gap or a wrong clock
+    The full report lists all such warnings.
+    See coverage
+  problem: A line reports trouble, but the log does not show whether writes work
+    The status for scripts is then unknown.
+    See verdict, harmless
+  harmless: The lines look alarming, but need no action
+    The log does not show the state of the cluster, so the status for scripts is unknown.
+    See verdict, problem
+  no_time: A line that has a place in its log, but no time stamp
+    HAProxy prints such lines on its console. docker compose logs --timestamps adds the times.
+    See uncertainty
+  client: A program that uses the database and logs whether that works
+    Its lines measure an outage best. --client corrects what a log is taken for.
+    See write_outage
+  runtime: What starts and stops a member: Docker, Kubernetes, systemd or the kernel
+    Its lines tell of exits, kills and reboots.
+    See component
+  agent: The program that manages a member's PostgreSQL, usually Patroni
+    Its lane in the chart is running, stopped, detached (PostgreSQL runs on without it), silent (it logs no rounds) or
+    failing.
+    See patroni, lane
+  lane: A row of the chart, with the states of one subject over time
+    The subjects are writes, pooler, route, lock, server, agent, start, replication, synchrony, dcs and dcs_member.
+    See presumed
+  presumed: A state that no line shows, but that follows from other lines
+    The chart marks it with a question mark, and the JSON names the inference.
+    See lane
+  writes: The lane that shows whether clients could write
+    Its values are work and fail.
+    See lane, write_outage
+  route: The lane of the way through the proxy to the primary
+    Its value no_server says that the backend for writes had no server that was UP.
+    See lane, proxy
+  server: The lane of a member's PostgreSQL
+    Its values are primary, standby, starting, stopping, down, unresponsive, and running if the role is not known.
+    See lane
+  start: The lane that shows a member whose PostgreSQL cannot start
+    Its only value is failing. A pooler is failing while it turns clients away.
+    See lane, start_failed
+  synchrony: The lane of a primary's synchronous standbys
+    Its values are served, waiting (commits hang), joined (perhaps too few standbys) and dropped (commits need no
+    standby).
+    See lane, sync_standby
+  dcs_member: One server of the DCS, such as one of three etcd servers
+    Its lane in the chart is running, starting or down.
+    See dcs, quorum
+  restoring: A replica fetches WAL from the archive, and not from the primary
+    The other values of its lane are streaming, waiting, broken and diverged.
+    See lane, archiving
   withdrawn: An incident that failscope tail reported too early
     Later lines showed that it is not an incident, or that it is part of another one.
   healthy: The log shows a working primary and no incident
@@ -373,21 +438,24 @@ let terms: Glossary = """
 
 /// The other words that reports and manuals use for a code or term.
 let synonyms: [String: [String]] = [
+  "agent": ["detached", "silent"],
   "archiving": ["archive_command", "restore_command"],
   "base_backup": ["pg_basebackup"],
   "checkpoint": ["checkpoint_timeout", "max_wal_size"],
+  "client": ["clients"],
   "confidence": ["sure", "likely", "very_likely", "uncertain"],
   "confirmed_write": ["acknowledged_write"],
   "data_directory": ["data_dir", "pgdata"],
   "data_loss": ["data_lost"],
   "dual_primary": ["two_primaries"],
   "event": ["routine"],
+  "evidence": ["line", "detail"],
   "failsafe": ["failsafe_mode"],
   "fencing": ["fence"],
   "finding": ["findings"],
   "fork": ["fork_lsn"],
   "has_gaps": ["gap", "gaps"],
-  "leader_lock": ["lock", "leader_key"],
+  "leader_lock": ["lock", "leader_key", "free"],
   "maintenance_mode": ["paused", "pause"],
   "max_connections": ["superuser_reserved_connections"],
   "phase": ["phases"],
@@ -395,23 +463,32 @@ let synonyms: [String: [String]] = [
   "primary_start_timeout": ["master_start_timeout"],
   "promotion": ["promote", "promoted"],
   "proxy": ["haproxy"],
+  "quorum": ["no_quorum"],
   "read_only_writes": ["read_only"],
   "recognised": ["partly_recognised"],
   "redaction": ["redact", "pseudonym"],
   "reinit": ["rebuild", "rebuilt"],
-  "remedy": ["advice", "remediation", "remedies", "step"],
+  "remedy": ["advice", "remediation", "remedies", "step", "next"],
   "replay": ["replayed", "recovery", "redo"],
   "replica": ["standby", "secondary"],
   "replication": ["asynchronous"],
+  "replication_broken": ["broken"],
   "replication_slot": ["slot", "use_slots", "max_slot_wal_keep_size"],
   "rewind": ["pg_rewind", "use_pg_rewind", "wal_log_hints"],
   "root_cause": ["cause"],
+  "route": ["no_server"],
   "row_count_changed": ["row_count", "row_counts"],
+  "server": ["down", "starting", "stopping", "unresponsive"],
+  "start": ["failing"],
   "stepped_down": ["step_down", "demote", "demoted"],
   "sync_standby": ["synchronous_standby"],
   "synchronous_mode": ["synchronous_mode_strict", "synchronous_standby_names"],
+  "synchrony": ["served", "waiting", "joined", "dropped"],
   "system_identifier": ["pg_controldata"],
   "time_to_spare": ["to_spare"],
   "transaction_wraparound": ["wraparound"],
+  "uncertainty": ["±"],
+  "wait": ["waits", "why_so_long"],
   "write_outage": ["no_writes"],
+  "writes": ["work", "fail"],
 ]

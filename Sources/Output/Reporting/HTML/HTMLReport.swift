@@ -38,11 +38,15 @@ struct HTMLReport {
 
   /// Every cited line is there, also where the log could not be read again.
   private var listed: [PageEvent] {
-    var known = Set(events.map { "\($0.source):\($0.line)" })
+    // Each piece of a rotated log has a line of that number.
+    func key(_ source: String, _ line: Int, _ at: Instant?) -> String { "\(source):\(line)@\(at?.milliseconds ?? 0)" }
+    var known = Set(events.flatMap { [key($0.source, $0.line, nil), key($0.source, $0.line, $0.at)] })
+    let incidents = report.incidentsByImportance.prefix(Self.maxIncidents).map(\.incident)
+    let rows = incidents.flatMap(\.timeline) + (report.timelineOutsideIncidents ?? [])
     let cited =
-      report.incidentsByImportance.prefix(Self.maxIncidents).flatMap(\.incident.allEvidence)
-      + report.findings.flatMap(\.evidence) + report.notable.map(\.evidence)
-    let missing = cited.filter { known.insert("\($0.source):\($0.line)").inserted }.map {
+      incidents.flatMap(\.allEvidence) + report.findings.flatMap(\.evidence) + report.notable.map(\.evidence)
+      + rows.map(\.evidence)
+    let missing = cited.filter { known.insert(key($0.source, $0.line, $0.path == nil ? nil : $0.at)).inserted }.map {
       PageEvent(
         at: $0.at ?? .undated,
         uncertainty: 0,

@@ -130,11 +130,10 @@ enum HTMLText {
     case _ where block.isEmpty: ""
     case .text(let text): "<p>\(escaped(text))</p>"
     case .table(let table): folded(table, title: title)
-    case .timeline(let timeline): unfolded(timeline.table, title: title)
+    case .timeline(let timeline): linked(timeline, title: title)
     case .entries(let entries): entries.map(entry).joined(separator: "\n")
     case .lines(let lines): fold(countText(lines.count, "line"), evidence(lines, limit: maxLines))
-    // The swimlanes show the same.
-    case .chart: ""
+
     }
   }
 
@@ -146,6 +145,16 @@ enum HTMLText {
   private static func unfolded(_ table: Table, title: String) -> String {
     let rows = table.rows.map { row in row.map { escaped($0, limit: 500) } }
     return HTMLText.table(Table(titles: table.titles, rows: rows, right: table.right), caption: title)
+  }
+
+  private static func linked(_ timeline: Timeline, title: String) -> String {
+    let plain = timeline.table
+    let rows = zip(timeline.rows, plain.rows).map { row, cells in
+      let escapedCells = cells.map { escaped($0, limit: 500) }
+      guard case .event(let entry) = row else { return escapedCells }
+      return escapedCells.dropLast() + ["\(escaped(entry.words, limit: 500)) \(link(entry.evidence))"]
+    }
+    return table(Table(titles: plain.titles, rows: rows), caption: title)
   }
 
   private static func fold(_ title: String, _ markup: String) -> String {

@@ -16,9 +16,7 @@ extension Incident {
       causeSection(store),
       .findings(findings.filter { !told.contains($0) }, title: "Findings", importance: .story, store: store),
       impactSection,
-      downtimeSection(in: report), phaseSection(store),
-      // The section before has the lengths of the phases.
-      .timeline(timeline, phases: bars, hasPhaseDetails: false, title: "Timeline", store: store),
+      downtimeSection(in: report), .timeline(timeline, phases: bars, title: "Timeline", store: store),
       .steps(later, title: "What to do later", importance: .advice, store: store),
     ]
   }
@@ -41,6 +39,7 @@ extension Incident {
   /// The phase that is the same time as a wait, and is told with it.
   private func phase(of wait: DowntimeSegment) -> Phase? {
     phases.first { $0.slack == 0 && $0.from == wait.from && $0.to == wait.to && $0.duration != nil }
+      ?? phases.first { $0.slack == 0 && $0.name == .detection && wait.isSameTime(as: $0) }
   }
 
   private func title(of phase: Phase, _ store: StoreName) -> String {
@@ -137,12 +136,15 @@ extension Incident {
         text: "\(other.cause.explanation) \(parts.list(separator: "; "))."
       )
     }
-    return Section(title: "Where the time went", note: note, importance: .causes, blocks: [.entries(waits + others)])
+    let rest = otherPhases(report.store)
+    let lead = waits.isEmpty || rest.isEmpty ? "" : "Phases that overlap these waits, or follow them:"
+    let blocks: [Block] = [.entries(waits + others), .text(lead), .entries(rest)]
+    return Section(title: "Where the time went", note: note, importance: .causes, blocks: blocks)
   }
 
-  private func phaseSection(_ store: StoreName) -> Section {
+  private func otherPhases(_ store: StoreName) -> [Entry] {
     let told = downtime.compactMap(phase(of:))
-    let entries = phases.filter { !told.contains($0) }.map { phase in
+    return phases.filter { !told.contains($0) }.map { phase in
       let isFound =
         phase.name == .timelineSplit && findings.contains { $0.code == .timelineSplit && $0.member == phase.member }
       let isWaitedFor = phase.name == .detection && phase.slack == 0 && downtime.contains { $0.to == phase.to }
@@ -153,11 +155,10 @@ extension Incident {
         text: isFound || isWaitedFor ? "" : phase.explanation,
         note:
           "From \(clockText(phase.from, uncertainty: phase.uncertainty))\(spare)\(impact.window(of: phase)?.boundsText ?? "").",
-        evidence: lines(of: phase)
+        evidence: lines(of: phase),
+        quotesInTerminal: 0
       )
     }
-    let note = "to spare: how much longer without prolonging the outage"
-    return Section(title: "Phases", note: note, importance: .story, blocks: [.chart(self, store), .entries(entries)])
   }
 
   private func causeSection(_ store: StoreName) -> Section {

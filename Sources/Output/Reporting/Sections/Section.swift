@@ -32,8 +32,7 @@ enum Block {
   case table(Table)
   case entries([Entry])
   case lines([Evidence])
-  /// A bar chart of the phases, which only the terminal format draws.
-  case chart(Incident, StoreName)
+
   case timeline(Timeline)
 
   var isEmpty: Bool {
@@ -42,7 +41,7 @@ enum Block {
     case .table(let table): table.rows.isEmpty
     case .entries(let entries): entries.isEmpty
     case .lines(let lines): lines.isEmpty
-    case .chart(let incident, _): incident.phases.isEmpty || !incident.startedAt.isDated
+
     case .timeline(let timeline): timeline.rows.isEmpty
     }
   }
@@ -75,12 +74,16 @@ struct Entry {
   var evidence: [Evidence] = []
   /// Further evidence, which is quoted above.
   var citations: [Evidence] = []
+  /// Evidence that is only cited by its place.
+  var unquoted: [Evidence] = []
   /// Whether it is something to do.
   var isStep = false
   /// What stands for the whole entry in a format that cannot fold it.
   var gist: String?
   /// The entry's position within the outage, from 0 to 1, for formats that draw it.
   var span: (from: Double, to: Double)?
+  /// Nil for all of its lines.
+  var quotesInTerminal: Int?
 
   /// The title, the text and the note in one paragraph.
   var sentences: String {
@@ -109,7 +112,8 @@ extension Section {
         style: finding.severity.style,
         title: store.words(of: finding.code.rawValue) + place + doubt,
         text: finding.summary,
-        evidence: finding.evidence
+        evidence: finding.evidence,
+        quotesInTerminal: 1
       )
     }
     return Section(title: title, importance: importance, blocks: [.entries(entries)])

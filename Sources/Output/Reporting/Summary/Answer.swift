@@ -16,6 +16,7 @@ struct Answer {
     case line = "Line:"
     case also = "Also:"
     case missing = "Missing:"
+    case position = "WAL:"
   }
 
   let topic: Topic

@@ -1,5 +1,6 @@
 import Diagnosis
 import Model
+import Remediation
 
 /// The answer to "Data lost?".
 extension Answers {
@@ -9,9 +10,11 @@ extension Answers {
     let isRead = lost.wal?.hasCommits != nil
     // A plain "no" from the log needs its proof only in the full report.
     let isPlainNo = isBrief && lost.verdict == .none && lost.scope != nil && incident.status != .ongoing && !isRead
+    // The same holds for a loss that has a count.
+    let isCounted = isBrief && lost.verdict == .confirmed && !isRead && lost.ofLoggedClients != nil
     var parts = [
       verdict(in: incident, besideTitle: besideTitle, isAlone: isPlainNo),
-      isPlainNo || besideTitle && lost.isBlank ? "" : lost.explanation,
+      isPlainNo || isCounted || besideTitle && lost.isBlank ? "" : lost.explanation,
     ]
     // A count says more, and the explanation of a loss that is only possible already mentions this WAL.
     let isSizeNews = lost.ofLoggedClients == nil && !isRead && (lost.verdict != .possible || lost.upper != nil)
@@ -33,7 +36,7 @@ extension Answers {
   }
 
   /// `isAlone` says that the explanation, which names the premises, does not follow.
-  private static func verdict(in incident: Incident, besideTitle: Bool, isAlone: Bool) -> String {
+  static func verdict(in incident: Incident, besideTitle: Bool, isAlone: Bool) -> String {
     let lost = incident.impact.lostWrites
     if incident.hasSecondPrimary, lost.verdict != .confirmed { return "Possibly: two primaries may both commit." }
     if lost.wal?.hasCommits == true { return lost.verdict == .confirmed ? "YES." : "Possibly." }
@@ -74,5 +77,20 @@ extension LoggedLoss {
     let names = clients.map { "\"\($0.name)\"" }
     let subject = names.count > 3 ? "\(names.count) clients" : "Client\(names.count > 1 ? "s" : "") \(listText(names))"
     return "\(subject) lost no writes."
+  }
+}
+
+extension Incident {
+  /// After a change of primary, even "not known" is an answer.
+  var hasLossToTell: Bool { concernsData && (hasNewLeader || !impact.lostWrites.isBlank || stepAfterLoss != nil) }
+
+  /// A rank that only orders incidents.
+  var likelihoodOfLoss: Int {
+    switch impact.lostWrites.verdict {
+    case .confirmed: 3
+    case .possible: 2
+    case .unknown: hasNewLeader ? 1 : 0
+    case .none: 0
+    }
   }
 }

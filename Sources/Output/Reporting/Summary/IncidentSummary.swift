@@ -51,7 +51,7 @@ struct IncidentSummary {
       causes(in: report) + shortages + [
         Answer(.clients, clients(in: report, setting), style: incident.isFailing(in: report) ? .critical : .plain),
         Answer(.now, now.compactMap(\.self).joined(separator: " "), style: report.verdict.status.style),
-        loss(in: report, isBrief: setting != .alone),
+        loss(in: report, setting),
         Answer(
           .waits,
           Answers.waits(
@@ -147,24 +147,27 @@ struct IncidentSummary {
       ? Answers.clients(of: incident, in: report, besideTimeline: setting != .alone && !moments.isEmpty) : ""
   }
 
-  /// After a change of primary, even "not known" is an answer.
-  private func loss(in report: Report, isBrief: Bool) -> Answer {
-    guard incident.concernsData,
-      incident.hasNewLeader || !incident.impact.lostWrites.isBlank || incident.stepAfterLoss != nil
-    else { return Answer(.loss, "") }
+  private func loss(in report: Report, _ setting: Setting) -> Answer {
+    let other = setting == .alone || report.chosenIncident != nil ? nil : worseLoss(in: report)
+    guard incident.hasLossToTell else { return other ?? Answer(.loss, "") }
     // The titles of the first release name no harm.
-    let text = Answers.loss(in: incident, besideTitle: !report.isOfFirstRelease, isBrief: isBrief)
+    let text = Answers.loss(in: incident, besideTitle: !report.isOfFirstRelease, isBrief: setting != .alone)
     let step = incident.stepAfterLoss.map { " " + $0 } ?? ""
-    return Answer(.loss, text + step, style: incident.impact.lostWrites.verdict.style, gist: text)
+    let both = other.map { "\($0.text) Incident \(number): \(text)" } ?? text
+    return Answer(.loss, both + step, style: other?.style ?? incident.impact.lostWrites.verdict.style, gist: both)
+  }
+
+  /// The answer for the other incident that is most likely to have lost writes, if that is likelier than for this one.
+  private func worseLoss(in report: Report) -> Answer? {
+    let worst = report.incidents.enumerated().max { $0.element.likelihoodOfLoss < $1.element.likelihoodOfLoss }
+    guard let (index, other) = worst, other.likelihoodOfLoss > incident.likelihoodOfLoss else { return nil }
+    let verdict = Answers.verdict(in: other, besideTitle: false, isAlone: false)
+    return Answer(.loss, "Incident \(index + 1): \(verdict)", style: other.impact.lostWrites.verdict.style)
   }
 
   /// The moments as rows of time, text, phase and length.
   var timeline: Table {
     let rows = moments.enumerated().map { index, moment in
-      if let wait = moment.wait {
-        let length = (incident.isStartVague(of: wait) ? "up to " : "") + durationText(wait.duration ?? 0)
-        return [incident.timeText(moment.at), moment.text, "wait", length]
-      }
       let isMeasured = moment.time != nil && moment.phase.map { $0.duration ?? $0.minimum ?? 0 > 0 } == true
       return [
         moment.time.map(incident.timeText) ?? (index == 0 ? "first" : "later"), moment.text,

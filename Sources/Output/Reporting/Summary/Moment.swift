@@ -15,8 +15,7 @@ struct Moment {
   var text: String
   var weight = Weight.turn
   var phase: Phase?
-  /// A long wait of the outage that no phase covers.
-  var wait: DowntimeSegment?
+
   /// Orders pasted lines, which share one instant.
   var line = 0
 
@@ -47,19 +46,10 @@ struct MomentFinder {
     all += citedLines(besides: all).prefix(max(0, Self.counts.lowerBound - all.count))
     let kept = all.enumerated().sorted { ($1.element.weight, $0.offset) < ($0.element.weight, $1.offset) }
       .prefix(max(Self.counts.upperBound, min(Self.mostTurns, all.count { $0.weight == .turn })))
-    let waits = waits(besides: kept.compactMap(\.element.phase), after: fault).map { (offset: all.count, element: $0) }
-    return (kept + waits)
+    return
+      kept
       .sorted { ($0.element.at, $0.element.line, $0.offset) < ($1.element.at, $1.element.line, $1.offset) }
       .map(\.element)
-  }
-
-  private func waits(besides phases: [Phase], after fault: Moment) -> [Moment] {
-    incident.longWaits.filter { wait in !phases.contains(where: wait.isSameTime) }.map { wait in
-      // An outage is counted from the last write, but its first wait is told after the fault.
-      let at = wait.from < fault.at && fault.at < wait.from + 2 * Self.instant ? fault.at : wait.from
-      // "Why so long" has the rest of the sentence.
-      return Moment(at: at, text: "waiting for \(wait.waitingFor.prefix { $0 != "," })", wait: wait)
-    }
   }
 
   /// Without those that would mislead beside the cause.
@@ -93,7 +83,7 @@ struct MomentFinder {
 
   private var firstCause: RootCause { causes[0] }
 
-  private var fault: Moment {
+  var fault: Moment {
     let cause = firstCause
     let names: [PhaseName] = [
       .detection, .dcsOutage, .stall, .unmanagedPrimary, .demotion, .routingOutage, .redundancyLost,

@@ -78,13 +78,13 @@ struct Summary {
     let rows = main == nil && report.verdict.asked == nil ? report.timelineOutsideIncidents ?? [] : []
     // A line that lasts is quoted with its meaning instead.
     let quoted = Set(remarks.filter { !$0.isPast }.compactMap(\.line))
-    // A proxy routes by marking each standby DOWN for writes, which reads as a fault below HEALTHY.
-    let routine: [EventKind] = report.verdict.status == .healthy ? [.proxyServerDown, .proxyServerUp] : []
+    // Below HEALTHY, the lines of a start or of a proxy's checks read as faults.
+    let isHealthy = report.verdict.status == .healthy
     // A row without a time may be of any age.
     let hasTimes = report.input.lastAt?.isDated == true
     lastRows = rows.filter { row in
       (row.evidence.at != nil || !hasTimes) && row.tellsOfChange && !quoted.contains(row.evidence)
-        && !routine.contains { $0.rawValue == row.kind }
+        && (!isHealthy || row.deciding == true)
     }.suffix(Self.mostLastRows)
     // A title that gives the state already names the doubts about it.
     missing = Missing(in: report, beside: main, doubts: opensWithState && state.explained ? [] : state.doubts)
@@ -92,8 +92,10 @@ struct Summary {
     note = warnings.first.map { $0 + (warnings.count > 1 ? " (\(restText(warnings.count - 1, "more note")))" : "") }
   }
 
-  /// Whether the last rows of the timeline take the place of a remark on the screen.
-  func isInLastRows(_ remark: Answer) -> Bool { remark.isPast && !lastRows.isEmpty }
+  /// Whether the screen leaves a remark to the timeline.
+  func isInLastRows(_ remark: Answer) -> Bool {
+    remark.isPast && (!lastRows.isEmpty || report.verdict.status == .healthy && report.verdict.asked == nil)
+  }
 
   /// The worst that is true now.
   var title: String {

@@ -73,6 +73,8 @@ private struct SummaryDocument {
       "severity": .string(incident.severity.rawValue), "status": .string(incident.status.rawValue),
       "started_at": instant(incident.startedAt), "ended_at": instant(isEndUntimed ? nil : incident.endedAt),
       "old_primary": text(incident.oldPrimary), "new_primary": text(incident.newPrimary),
+      "timeline_to": incident.timelineTo.map(JSONValue.integer) ?? .null,
+      "last_replayed_lsn": text(incident.lastReplayedLSN),
       "write_outage_s": number(impact.writeOutage?.statedDuration),
       "total_write_outage_s": number(impact.secondsWithoutWrites),
       "clients": text(incident.concernsClients && !impact.isPlain ? Answers.clients(of: incident, in: report) : nil),

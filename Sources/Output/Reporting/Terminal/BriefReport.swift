@@ -10,7 +10,7 @@ struct BriefReport {
 
   /// What a screen gives up until it fits, in this order; `--full` has all of it.
   private enum Cut: Comparable, CaseIterable {
-    case nothing, quotes, pastIncidents, asides, reasons, waits, waitRows, openIncidents, footer
+    case nothing, quotes, pastIncidents, asides, reasons, details, waits, openIncidents, footer
   }
 
   private static let mostRows = 32
@@ -45,7 +45,7 @@ struct BriefReport {
     case .line, .detail: cut < .quotes || summary.main?.moments.isEmpty != false
     case .also, .missing, .soon: cut < .asides || answer.style == .critical || !isBroken
     case .waits: cut < .waits
-    case .cause, .clients, .now, .loss, .advice, .known, .trouble: true
+    case .cause, .clients, .now, .loss, .advice, .known, .trouble, .position: true
     }
   }
 
@@ -69,7 +69,7 @@ struct BriefReport {
       } else if let check {
         "\(options.rest), failscope timeline. \(check) \(gain)"
       } else {
-        "\(options.rest) shows the evidence, and failscope timeline all events"
+        "\(options.rest) shows the evidence, and failscope timeline the events"
       }
     page.paragraph("More: \(more).", style: .faint)
     if let command = options.restCommand { page.command(command, indent: 2) }
@@ -191,7 +191,7 @@ struct BriefReport {
       } else if report.incidents.count == 1 || report.chosenIncident != nil {
         page.paragraph(title(of: main), style: main.style)
       }
-      page.moments(of: main, withWaits: cut < .waitRows)
+      page.moments(of: main, withDetails: cut < .details)
     } else if report.bearing == nil, report.steps.isEmpty {
       let isUnknown = report.verdict.status == .unknown
       page.paragraph(report.input.periodText + (isUnknown ? " \(report.input.linesText)." : ""))

@@ -15,7 +15,32 @@ private struct Chapter {
     self.index = index
     title = report.incidents.count > 1 ? incident.title : summary.title
     answers = summary.answers.filter { $0.topic != .waits && $0.topic != .soon }
-    sections = incident.sections(in: report, isMain: isMain)
+    let rows = ShortTimeline(incident, in: report).entries
+    var short = Section.timeline(rows, title: "Timeline", store: report.store)
+    if rows.count < incident.timeline.count {
+      short.blocks.append(.text("failscope timeline --full has all events, and a chart."))
+    }
+    sections = incident.sections(in: report, isMain: isMain).map { $0.isTimeline ? short : $0.withFewerQuotes }
+  }
+}
+
+extension Section {
+  /// A finding quotes its first line and cites the others; a phase beside the waits only cites, as the timeline has it.
+  fileprivate var withFewerQuotes: Section {
+    var section = self
+    section.blocks = blocks.map { block in
+      guard case .entries(let entries) = block else { return block }
+      return .entries(
+        entries.map { entry in
+          var entry = entry
+          guard let count = entry.quotesInTerminal else { return entry }
+          entry.unquoted = Array(entry.evidence.dropFirst(count).prefix(Entry.mostLines))
+          entry.evidence = Array(entry.evidence.prefix(count))
+          return entry
+        }
+      )
+    }
+    return section
   }
 }
 
@@ -54,7 +79,8 @@ extension TerminalPage {
       }
       for page in pages { append(page) }
     }
-    for section in repeats.removed(from: report.sections, below: top, place: "this list") { self.section(section) }
+    let others = report.sections.filter { !$0.isTimeline || report.incidents.isEmpty }
+    for section in repeats.removed(from: others, below: top, place: "this list") { self.section(section) }
   }
 
   private mutating func chapter(_ chapter: Chapter, of report: Report) {

@@ -2,7 +2,7 @@ import Model
 
 extension [ClusterStory] {
   /// A lane for each track and phase, and below them each row with its line.
-  package func terminalText(_ options: TerminalOptions) -> String {
+  package func fullText(_ options: TerminalOptions) -> String {
     var page = TerminalPage(options: options)
     for story in self {
       TerminalLanes(story.states, story.phases, story.store)?.write(to: &page)
@@ -24,6 +24,10 @@ private struct TerminalLanes {
   private let store: StoreName
   private let from: Instant
   private let to: Instant
+  /// Long times without any state, which get no room; in milliseconds.
+  private let gaps: [Range<Int64>]
+
+  private static let shortestGap: Int64 = 60_000
 
   init?(_ timeline: ClusterTimeline, _ phases: [PhaseBar], _ store: StoreName) {
     let spans = timeline.lanes.flatMap(\.spans)
@@ -31,6 +35,9 @@ private struct TerminalLanes {
     (self.timeline, self.from, self.to) = (timeline, from, to)
     self.phases = phases.filter { $0.phase.from <= to && $0.end >= from }.sorted { $0.phase.from < $1.phase.from }
     self.store = store
+    let shown = spans.map { $0.from.milliseconds..<max($0.from, $0.to).milliseconds + 1 }
+    let known = RangeSet(shown).ranges
+    gaps = zip(known, known.dropFirst()).map { $0.upperBound..<$1.lowerBound }.filter { $0.count >= Self.shortestGap }
   }
 
   func write(to page: inout TerminalPage) {
@@ -56,6 +63,12 @@ private struct TerminalLanes {
     }
     page.blank()
     writeLegend(to: &page)
+    guard !gaps.isEmpty else { return }
+    let skipped = durationText(to.seconds(since: from) - drawnSeconds(upTo: to))
+    page.paragraph(
+      "The chart leaves out \(countText(gaps.count, "gap")) in the logs, \(skipped) in all.",
+      style: .faint
+    )
   }
 
   private func writeLegend(to page: inout TerminalPage) {
@@ -68,8 +81,13 @@ private struct TerminalLanes {
     page.line(Run(line, .faint))
   }
 
+  private func drawnSeconds(upTo instant: Instant) -> Double {
+    let skipped = gaps.reduce(0) { $0 + max(0, min($1.upperBound, instant.milliseconds) - $1.lowerBound) }
+    return instant.seconds(since: from) - Double(skipped) / 1000
+  }
+
   private func column(_ instant: Instant, of columns: Int) -> Int {
-    let share = max(0, instant.seconds(since: from) / max(0.001, to.seconds(since: from)))
+    let share = max(0, drawnSeconds(upTo: instant) / max(0.001, drawnSeconds(upTo: to)))
     return min(columns - 1, Int(min(1, share) * Double(columns)))
   }
 

@@ -7,8 +7,9 @@ private let minTextColumns = 28
 
 extension TerminalPage {
   /// The short timeline: a row for each moment, with its phase as a bar over the time of the outage.
-  mutating func moments(of summary: IncidentSummary, withWaits: Bool) {
-    let shown = zip(summary.moments, summary.timeline.rows).filter { moment, _ in withWaits || moment.wait == nil }
+  mutating func moments(of summary: IncidentSummary, withDetails: Bool) {
+    let shown = zip(summary.moments, summary.timeline.rows).filter { moment, _ in withDetails || moment.weight > .detail
+    }
     let rows = shown.map(\.1)
     let widths = (0..<2).map { column in rows.map { visible($0[column], limit: 200).width }.max() ?? 0 }
     let labels = rows.map { visible($0[2], limit: 200).width + 1 + $0[3].count }.max() ?? 0
@@ -54,7 +55,7 @@ extension TerminalPage {
 extension Moment {
   fileprivate typealias Span = (from: Instant, to: Instant?, style: Style)
 
-  fileprivate var span: Span? { phase.map { ($0.from, $0.to, $0.style) } ?? wait.map { ($0.from, $0.to, .critical) } }
+  fileprivate var span: Span? { phase.map { ($0.from, $0.to, $0.style) } }
 }
 
 extension Phase {

@@ -12,7 +12,7 @@ extension TerminalPage {
       case .table(let table): self.table(table)
       case .entries(let entries): self.entries(entries)
       case .lines(let lines): evidence(lines, indent: 2, most: lines.count)
-      case .chart(let incident, let store): phaseChart(of: incident, store: store)
+
       case .timeline(let timeline): self.timeline(timeline)
       }
     }
@@ -41,7 +41,8 @@ extension TerminalPage {
       most: most
     )
     let cited = entry.citations.isEmpty ? "" : "(\(entry.citations.map(\.place).list()) above)"
-    let rest = [isTitled ? entry.text : "", entry.note, cited].filter { !$0.isEmpty }.list(separator: " ")
+    let unquoted = entry.unquoted.isEmpty ? "" : "(see \(entry.unquoted.map(\.place).list()))"
+    let rest = [isTitled ? entry.text : "", entry.note, cited, unquoted].filter { !$0.isEmpty }.list(separator: " ")
     if isTitled { paragraph(rest, indent: indent, most: 18) }
     for caution in entry.cautions {
       // A hanging indent after the first word.

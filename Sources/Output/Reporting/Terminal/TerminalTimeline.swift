@@ -9,13 +9,13 @@ extension TerminalPage {
   mutating func timeline(_ timeline: Timeline) {
     let entries = timeline.rows.compactMap { if case .event(let entry) = $0 { entry } else { nil } }
     let writers = min(width / 4, entries.map { visible($0.writer).width }.max() ?? 0)
-    let places = min(width / 4, entries.map { visible($0.evidence.place).width }.max() ?? 0)
+    let places = min(width / 3, entries.map { visible($0.evidence.place).width }.max() ?? 0)
     let columns = width - timeColumn - writers - places - 6
     let isTable = columns >= minWordColumns
     for row in timeline.rows {
       switch row {
       case .day(let date): line(Run(date, .strong))
-      case .phase(let text):
+      case .phase(let text, _):
         item(
           blanks(isTable ? timeColumn + 2 : 0) + (options.ascii ? "-- " : "── "),
           text,

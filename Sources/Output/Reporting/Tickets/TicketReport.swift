@@ -32,14 +32,14 @@ extension Ticket {
       let sections = (own + [.evidence(incident.allEvidence)]).filter(isWanted)
       if rank == 0 {
         let main = IncidentSummary(at: number - 1, in: report, beforeSteps: !report.steps.isEmpty)
-        add(main, isTitled: summary.titlesIncident)
+        add(main, in: report, isTitled: summary.titlesIncident)
         add(sections, level: level + 1, fold: isComment ? "More advice" : "All phases, evidence and advice")
         if level > 1 { overview(of: report) }
       } else {
         // Jira cannot show a fold inside another.
         let fold = Markup.fold("Incident \(number), \(incident.status.rawValue)")
         add(fold.begin)
-        add(IncidentSummary(at: number - 1, in: report), isTitled: true)
+        add(IncidentSummary(at: number - 1, in: report), in: report, isTitled: true)
         for section in sections { add(section, level: level + 1) }
         add(fold.end)
       }
@@ -53,7 +53,8 @@ extension Ticket {
   }
 
   private mutating func head(of summary: Summary) {
-    add(Markup.heading(Markup.prose(summary.subject), level: 1))
+    let cluster = summary.report.cluster.name.map { "\($0.prefix(60)): " } ?? ""
+    add(Markup.heading(Markup.prose(cluster + summary.subject), level: 1))
     guard summary.opensWithState else { return }
     let verdict = Markup.strong(summary.word ?? summary.report.verdict.status.rawValue.uppercased())
     add(verdict + (summary.stateBelowSubject.map { ": " + Markup.prose($0) } ?? ""))
@@ -72,7 +73,7 @@ extension Ticket {
     self.init()
     let report = summary.report
     head(of: summary)
-    if let main = summary.main { add(main, isTitled: summary.titlesIncident) }
+    if let main = summary.main { add(main, in: report, isTitled: summary.titlesIncident) }
     add(summary.remarks + [summary.missing?.answer].compactMap(\.self))
     let steps = summary.steps.enumerated().map { $1.entryForTicket("Step \($0 + 1)") }
     let rest = Block.text(restText(summary.omittedSteps, "more step"))
@@ -89,14 +90,16 @@ extension Ticket {
     return Ticket(Summary(report).squeezed { Ticket($0).text.utf8.count <= Summary.maxBytes }).text
   }
 
-  private mutating func add(_ summary: IncidentSummary, isTitled: Bool) {
+  private mutating func add(_ summary: IncidentSummary, in report: Report, isTitled: Bool) {
     let incident = summary.incident
     if isTitled { add(Markup.heading(Markup.prose(summary.title, limit: 400), level: 2)) }
     let levels = "\(incident.severity.rawValue), \(incident.status.rawValue)"
     let labels = summary.store.label(incident.labels)
     add("\(Markup.strong(levels)), \(Markup.prose(labels)) \(Markup.code(incident.id, limit: 200))")
-    if let (rows, markup) = Self.written(.table(summary.timeline)) { add(rows, name: "Moments", .answers, as: markup) }
-    add(summary.answers)
+    let hasRows = incident.hasNewLeader && !incident.timeline.isEmpty
+    let timeline = hasRows ? ShortTimeline(incident, in: report).table : summary.timeline
+    if let (rows, markup) = Self.written(.table(timeline)) { add(rows, name: "Moments", .answers, as: markup) }
+    add(summary.answers + [incident.position].compactMap(\.self))
   }
 
   private mutating func add(_ answers: [Answer]) {
@@ -119,6 +122,15 @@ extension Summary {
 }
 
 extension Incident {
+  /// Where the new primary's history begins, which is what a restore or a rewind asks for.
+  fileprivate var position: Answer? {
+    guard hasNewLeader else { return nil }
+    let timeline = timelineTo.map { "The new timeline is \($0)." }
+    let replayed = lastReplayedLSN.map { "\(newPrimary ?? "The new primary") had replayed WAL up to \($0)." }
+    let sentences = [timeline, replayed].compactMap(\.self)
+    return sentences.isEmpty ? nil : Answer(.position, sentences.joined(separator: " "))
+  }
+
   /// The incident without the later steps that are in `advice`, to which it adds its own steps.
   fileprivate func withoutRepeated(_ advice: inout Set<[String]>) -> Incident {
     var incident = self

@@ -52,7 +52,7 @@ extension Ticket {
         lines.map { "\(VisibleText($0.place, limit: 120).text)  \(VisibleText($0.text, limit: 500).text)" },
         { Markup.block($0, language: nil) }
       )
-    case .chart: nil
+
     }
   }
 

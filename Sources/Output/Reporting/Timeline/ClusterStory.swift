@@ -1,11 +1,25 @@
+import Algorithms
 package import Model
 
-/// What `failscope timeline` shows of one cluster: its states, and the rows and phases of its whole log.
+/// What `failscope timeline` shows of one cluster: its states, its incidents, and the rows of its whole log.
 package struct ClusterStory {
+  /// A heading and its short list of rows.
+  struct Chapter {
+    /// How long there was no incident before it.
+    var calm: String?
+    let title: String
+    let date: String
+    let timeline: ShortTimeline
+    var answers: [Answer] = []
+  }
+
   let states: ClusterTimeline
   let rows: [TimelineEntry]
   let phases: [PhaseBar]
+  let chapters: [Chapter]
   let store: StoreName
+  /// By the name of a source, its file, for the rows that name none.
+  let paths: [String: String]
 
   /// One for each cluster; only the range of the report's chosen incident, if it has one.
   package static func all(in whole: Report, timelines: [ClusterTimeline]) -> [ClusterStory] {
@@ -17,18 +31,79 @@ package struct ClusterStory {
       let states = zip(clusters, incidents).first { $1.contains(chosen) }?.0 ?? clusters[0]
       let end = chosen.status == .resolved ? chosen.endedAt : report.input.lastAt
       let range = states.clamped(from: chosen.startedAt - margin, to: (end ?? chosen.startedAt) + margin)
-      return [ClusterStory(states: range, rows: chosen.timeline, phases: chosen.bars, store: report.store)]
+      return [ClusterStory(range, incidents: [chosen], others: [], in: report)]
     }
     let others = Dictionary(grouping: report.timelineOutsideIncidents ?? [], by: owner(among: clusters))
     let stories = clusters.indices.map { place in
-      ClusterStory(
-        states: clusters[place],
-        rows: (others[place, default: []] + incidents[place].flatMap(\.timeline)).inOneOrder,
-        phases: incidents[place].flatMap(\.bars),
-        store: report.store
-      )
+      ClusterStory(clusters[place], incidents: incidents[place], others: others[place, default: []], in: report)
     }
     return timelines.isEmpty ? stories.filter { !$0.rows.isEmpty } : stories
+  }
+
+  private init(_ states: ClusterTimeline, incidents: [Incident], others: [TimelineEntry], in report: Report) {
+    (self.states, store) = (states, report.store)
+    rows = (others + incidents.flatMap(\.timeline)).inOneOrder
+    phases = incidents.flatMap(\.bars)
+    // A source without events, such as an empty file of the same member, has no row.
+    let sources = report.input.sources.sorted { $0.events > $1.events }
+    paths = Dictionary(sources.map { ($0.name, $0.path) }) { first, _ in first }
+    chapters = Self.chapters(of: incidents, in: report) + Self.chapter(of: others, isAlone: incidents.isEmpty)
+  }
+
+  var shortRows: Set<TimelineEntry> { Set(chapters.flatMap(\.timeline.entries)) }
+
+  /// The last line of the short form.
+  var rest: String {
+    let count = rows.filter { $0.kind != TimelineEntry.omittedKind }.count - shortRows.count
+    return "--full has \(count > 0 ? countText(count, "more row") + ", " : "")the lines and the chart."
+  }
+
+  private static func chapters(of incidents: [Incident], in report: Report) -> [Chapter] {
+    let numbers = Dictionary(zip(report.incidents.map(\.id), report.incidents.indices)) { first, _ in first }
+    var latestEnd: Instant?
+    var isOpen = false
+    return incidents.map { incident in
+      let start = incident.startedAt
+      var chapter = Chapter(
+        title: numbers[incident.id].map(report.title) ?? incident.title,
+        date: start.hasDay ? "\(dateText(start)) \(zoneName)" : "",
+        timeline: ShortTimeline(incident, in: report)
+      )
+      if !isOpen, let latestEnd, start >= latestEnd + 1 {
+        chapter.calm = "No incident for \(durationText(start.seconds(since: latestEnd).rounded()))."
+      }
+      isOpen = isOpen || start.isDated && incident.endedAt == nil
+      latestEnd = [latestEnd, incident.endedAt].compacted().max()
+      chapter.answers = answers(about: incident)
+      return chapter
+    }
+  }
+
+  /// No single line says these.
+  private static func answers(about incident: Incident) -> [Answer] {
+    let cause = incident.tellsCauseByOutage ? Answers.cause(of: incident) : incident.rootCause.conclusion
+    let loss = incident.hasLossToTell ? Answers.loss(in: incident, besideTitle: true, isBrief: true) : ""
+    let answers = [
+      Answer(.cause, cause ?? incident.rootCause.explanation),
+      Answer(.loss, loss, style: incident.impact.lostWrites.verdict.style),
+    ]
+    return answers.filter { !$0.text.isEmpty }
+  }
+
+  /// Beside incidents, only a landmark without a time can be part of one of them.
+  private static func chapter(of others: [TimelineEntry], isAlone: Bool) -> [Chapter] {
+    let rows = isAlone ? others : others.filter { $0.kind.hasPrefix("proxy.") && $0.evidence.at == nil }
+    guard isAlone || rows.contains(where: { $0.deciding == true }) else { return [] }
+    let timeline = ShortTimeline(rows)
+    let start = timeline.rows.first { $0.hasTime }?.at
+    let date = start.flatMap { $0.hasDay ? "\(dateText($0)) \(zoneName)" : nil } ?? ""
+    return [
+      Chapter(
+        title: isAlone ? "The log shows no incident" : "Lines without a time, in their order",
+        date: date,
+        timeline: timeline
+      )
+    ]
   }
 
   /// The seconds around an incident that show the states before and after it.

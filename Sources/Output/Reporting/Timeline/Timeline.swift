@@ -7,7 +7,7 @@ struct Timeline {
     /// The following rows are of another day.
     case day(String)
     case event(TimelineEntry)
-    case phase(String)
+    case phase(String, from: Instant)
   }
 
   private(set) var rows: [Row] = []
@@ -15,13 +15,13 @@ struct Timeline {
   /// `entries` are in time order.
   ///
   /// A phase follows the events with which it begins.
-  init(_ entries: [TimelineEntry], phases: [PhaseBar] = [], hasPhaseDetails: Bool = true, store: StoreName) {
+  init(_ entries: [TimelineEntry], phases: [PhaseBar] = [], store: StoreName) {
     var waiting = phases.sorted { $0.phase.from < $1.phase.from }[...]
     var day = entries.first.map { dateText($0.at) }
     func addPhases(before instant: Instant?) {
       while let bar = waiting.first, instant.map({ bar.phase.from < $0 }) ?? true {
         waiting.removeFirst()
-        rows.append(.phase(([store.label(bar.phase.label)] + (hasPhaseDetails ? bar.details : [])).list()))
+        rows.append(.phase(([store.label(bar.phase.label)] + bar.details).list(), from: bar.phase.from))
       }
     }
     for entry in entries {
@@ -37,7 +37,7 @@ struct Timeline {
       switch row {
       case .day(let date): [date, "", ""]
       case .event(let entry): [entry.timeText, entry.writer, "\(entry.words) (\(entry.evidence.place))"]
-      case .phase(let text): ["", "phase", text]
+      case .phase(let text, let from): [from.timeOfDay, "phase", text]
       }
     }
     return Table(titles: ["Time", "Who", "What"], rows: cells)
@@ -48,12 +48,11 @@ extension Section {
   static func timeline(
     _ entries: [TimelineEntry],
     phases: [PhaseBar] = [],
-    hasPhaseDetails: Bool = true,
     title: String,
     store: StoreName
   ) -> Section {
     let date = entries.first.flatMap { $0.at.hasDay ? "\(dateText($0.at)) \(zoneName)" : nil } ?? ""
-    let timeline = Timeline(entries, phases: phases, hasPhaseDetails: hasPhaseDetails, store: store)
+    let timeline = Timeline(entries, phases: phases, store: store)
     return Section(title: title, note: date, importance: .story, blocks: [.timeline(timeline)])
   }
 
@@ -65,19 +64,37 @@ extension TimelineEntry {
     "patroni": "Patroni", "postgresql": "PostgreSQL", "haproxy": "HAProxy", "pgbouncer": "PgBouncer",
   ]
 
-  /// A client, a container or a member of the DCS is best known by the name of its log.
+  /// A client or a member of the DCS is best known by the name of its log.
   var program: String {
     if let name = Self.programs[component] { return name }
+    // Such a summary begins with the container or unit.
+    if member == nil, isOf(.runtimeExited, .runtimeStateChanged) { return String(summary.prefix { $0 != " " }) }
     return kind.hasPrefix("client.") || member == nil && kind.hasPrefix("dcs.") ? source : component
   }
 
-  /// The member and the program: `pg2 Patroni`.
-  var writer: String { Unnamed.name(member).map { $0 == program ? $0 : "\($0) \(program)" } ?? program }
+  /// The member and the program: `pg2 Patroni`; a command is about a member, but does not run there.
+  var writer: String {
+    if kind == Self.omittedKind { return "" }
+    guard let member = Unnamed.name(member), !isOf(.operatorCommand, .operatorAnswered, .clusterMemberListed) else {
+      return program
+    }
+    return member == program || kind.hasPrefix("runtime.") ? member : "\(member) \(program)"
+  }
 
   /// The summary without a subject that only repeats the writer.
   var words: String {
-    let subjects = member.map { ["\(program) on \($0) ", "\($0) "] } ?? ["\(program) "]
-    return subjects.first(where: summary.hasPrefix).map { String(summary.dropFirst($0.count)) } ?? summary
+    let stores = kind.hasPrefix("dcs.") ? (StoreName.names.values + ["the DCS"]).map { "a member of \($0) " } : []
+    let subjects = member.map { ["\(program) on \($0) ", "\($0) "] } ?? ["\(program) "] + stores
+    return (subjects + ["command: \(program) ", "command: "]).first(where: summary.hasPrefix).map {
+      String(summary.dropFirst($0.count))
+    } ?? summary
+  }
+
+  /// The same without the time of the last repetition.
+  var plainWords: String {
+    let words = words
+    guard let count, let mark = words.ranges(of: " ×\(count)").last else { return words }
+    return String(words[..<mark.upperBound])
   }
 
   /// The time in at most 12 columns: `21:57:43.740` or `21:57:54±0.5`.
