@@ -116,7 +116,11 @@ struct BriefReport {
 
   /// Below present trouble, an incident that is over must not be read as its story.
   private func title(of main: IncidentSummary) -> String {
-    report.isPastBesideTrouble ? "Incident \(main.number) (resolved): \(main.incident.title)" : main.title
+    // The rest of a whole title is the outage's length, which the rows show, too.
+    let words = cut < .details ? main.incident.title : main.incident.shortTitle ?? main.incident.title
+    if report.isPastBesideTrouble { return "Incident \(main.number) (resolved): \(words)" }
+    return main.title.replacing(main.incident.title, with: words)
+
   }
 
   private var hasOverview: Bool { report.incidents.count > 1 && report.chosenIncident == nil }

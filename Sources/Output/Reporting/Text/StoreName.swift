@@ -30,6 +30,13 @@ public struct StoreName: Sendable {
     self.init(of: Set(concerned.map(\.cluster.dcs)).count == 1 ? concerned.first : nil)
   }
 
+  /// The name of the DCS alone.
+  var withoutPrograms: StoreName { StoreName(name: name, programs: []) }
+
+  private init(name: String?, programs: [(role: String, name: String)]) {
+    (self.name, self.programs) = (name, programs)
+  }
+
   /// A sentence with the name; a bare "DCS" stays, since it may be part of a quoted log line.
   public func sentence(_ general: String) -> String {
     let text = programs.reduce(general) { text, program in

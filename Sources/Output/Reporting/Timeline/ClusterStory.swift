@@ -23,7 +23,13 @@ package struct ClusterStory {
 
   /// One for each cluster; only the range of the report's chosen incident, if it has one.
   package static func all(in whole: Report, timelines: [ClusterTimeline]) -> [ClusterStory] {
-    let report = whole.withStoreName
+    var report = whole.withStoreName
+    // A post-mortem refers to tickets, which scripts file under the title of the JSON report.
+    let store = whole.store.withoutPrograms
+    for (index, incident) in whole.incidents.enumerated() {
+      report.incidents[index].title = store.sentence(incident.title)
+    }
+
     // Lines without a time show no state, but they are rows.
     let clusters = timelines.isEmpty ? [ClusterTimeline(name: report.cluster.name, lanes: [])] : timelines
     let incidents = ClusterRecord.incidents(of: report, by: clusters)

@@ -152,8 +152,8 @@ struct KeyRows {
     if incident.hasNewLeader {
       raise(rows.firstIndex { $0.member == incident.oldPrimary && $0.isOf(.serverShutdownRequested) }, to: .turn)
     }
-    for phase in incident.phases where phase.name == .routingOutage {
-      raise(first(at: phase.from) { $0.isOf(.proxyNoServer) }, to: .turn)
+    for (number, phase) in incident.phases.filter({ $0.name == .routingOutage }).enumerated() {
+      raise(first(at: phase.from) { $0.isOf(.proxyNoServer) }, to: number == 0 ? .landmark : .turn)
       raise(first(at: phase.to) { $0.isOf(.proxyServerUp) }, to: .turn)
     }
     raise(first(at: incident.milestones.routedAt) { $0.isOf(.proxyServerUp) }, to: .turn)
