@@ -312,7 +312,7 @@ traits:
     examples: ['canceling statement due to statement timeout']
     near_misses: ['query_wait_timeout']
   - trait: statement_error
-    events: [client.write_failed, client.read_failed, client.failed]
+    events: [client.write_failed, client.read_failed, client.connect_failed, client.failed]
     pattern: 'deadlock detected|could not serialize access|duplicate key value|violates |syntax error at|due to lock timeout|value too long for|invalid input syntax|division by zero|due to idle-in-transaction timeout'
     examples: ['deadlock detected']
     near_misses: ['server closed the connection unexpectedly']

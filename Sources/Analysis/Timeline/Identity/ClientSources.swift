@@ -14,6 +14,9 @@ struct ClientSources: Sendable {
     var namesOtherHost = false
     /// Its last line, if it has no times and ends in attempts that keep failing.
     var lastingFailure: Event?
+    /// Whether its container has exited with code 0 after its last line.
+    var hasFinished = false
+
   }
 
   private(set) var clients: [SourceID: Client] = [:]
@@ -41,6 +44,10 @@ struct ClientSources: Sendable {
     let cluster = observe(events.indices.filter { !guessed.contains($0) }.map { events[$0] })
     let stops = ShownStops(cluster, until: events.last?.at ?? cluster.lastAt)
     let hosts = ClusterHosts(cluster)
+    let cleanExits = events.filter { $0.event.kind == .runtimeExited && $0.event[.code] == "0" }.suffix(100).map(
+      \.event
+    )
+
     let isAlone = own.count == events.count
     var removed = Set<Int>()
     let placesBySource = Dictionary(grouping: own) { events[$0].event.source }
@@ -62,6 +69,11 @@ struct ClientSources: Sendable {
       let otherFailures = elsewhere.map { events[$0].at }.sorted()
       let test = ClientTest(lines, failingElsewhereAt: otherFailures, saying: outsider, to: destination, against: stops)
       clients[source] = test.client()
+      clients[source]?.hasFinished = cleanExits.contains { exit in
+        exit.arrival > lines[lines.count - 1].event.arrival
+          && exit[.name]?.isContainer(ofSource: sources[source]?.name ?? "") == true
+      }
+
     }
     for (source, places) in placesBySource {
       let client = clients[source]

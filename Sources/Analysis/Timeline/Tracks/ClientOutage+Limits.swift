@@ -20,9 +20,10 @@ extension ClientOutage {
       }
       let isRepaired = lastReturn.map { $0 > window.from } ?? false
       let retries = failures.count { !$0.hasTime && $0.shows(.connectionError) }
+      let hasGivenUp = logEnd > last.at + failures.lull || outsiders.clients[last.source]?.hasFinished == true
       if last.shows(.goodTotal), isRepaired {
         outage.heardUntil = first.at
-      } else if logEnd > last.at + failures.lull, isRepaired || retries < ClientSources.fewestRetries {
+      } else if hasGivenUp, isRepaired || retries < ClientSources.fewestRetries {
         (outage.heardUntil, outage.isAbandoned) = (last.at, !isRepaired)
       }
       outage.isBeforeFirstUse = lastGood == nil && startup?.contains(logEnd) == true
