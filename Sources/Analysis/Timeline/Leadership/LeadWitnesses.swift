@@ -219,11 +219,16 @@ struct LeadWitnesses {
     isRestored(member, before: line) && !hasReplicated(member, before: nil) && logged[member] == nil
       && !occurrences.contains(.clusterMemberListed, member: member)
       && !proxies.transitions.contains { proxies.isForWrites($0, to: member) }
-      && occurrences.first(
-        Sign(.agentHeartbeat) { $0[.leader] != nil || $0.statedRole == .leader },
-        member: nil,
-        in: window
-      ) != nil
+      && hasLeader(in: window)
+  }
+
+  /// Whether a heartbeat shows a leader in that time, or the log ends before the leader's next one is due.
+  private func hasLeader(in window: Window) -> Bool {
+    let namesLeader = Sign(.agentHeartbeat) { $0[.leader] != nil || $0.statedRole == .leader }
+    if occurrences.first(namesLeader, member: nil, in: window) != nil { return true }
+    guard let end = occurrences.all.last?.at else { return false }
+    let lastRound = Window(from: end - timing.slowRound, to: end)
+    return occurrences.first(Sign(.agentHeartbeat) { $0.isLeadersBeat }, member: nil, in: lastRound) != nil
   }
 
   /// The last heartbeat with which a leader keeps its lock without a pause in the minutes after a line.
