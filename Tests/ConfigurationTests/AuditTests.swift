@@ -33,6 +33,13 @@ import Testing
     #expect(findings.allSatisfy { !$0.places.isEmpty && !$0.instead.isEmpty })
   }
 
+  @Test(arguments: [("etcd3", 130, false), ("zookeeper", 40, false), ("zookeeper", 130, true)])
+  func zooKeeperCapsTheTTL(store: String, ttl: Int, isCapped: Bool) {
+    let audit = Audit(documents { $0.replacing("etcd3:", with: store + ":").replacing("ttl: 30", with: "ttl: \(ttl)") })
+    #expect(audit.findings.contains { $0.rule == .ttlCapped } == isCapped)
+    #expect(audit.failover?.lock.lowerBound == (isCapped ? 30 : Double(ttl - 10)))
+  }
+
   @Test func aTemplatesValueIsNotJudged() {
     let audit = Audit(documents { $0.replacing("ttl: 30", with: "ttl: {{ patroni_ttl }}") })
     #expect(audit.findings.isEmpty && audit.documents.contains { $0.hasPlaceholders } && !audit.isComplete)

@@ -49,7 +49,9 @@ struct DiagnosisStages {
     let earlier = options.earlier
     // Values from earlier parts of the log still hold; the first value of a setting is used.
     let known = settings.filter { $0.value != nil } + (earlier?.settings ?? []) + settings.filter { $0.value == nil }
-    let values = SettingValues(observed: earlier == nil ? settings : known, hypotheses: options.hypotheses)
+    var values = SettingValues(observed: earlier == nil ? settings : known, hypotheses: options.hypotheses)
+    if cluster.dcs == "zookeeper" { values.longestTTL = Double(ZooKeeperDefaults.longestSession) }
+
     return facts.map {
       IncidentAnalyst(
         facts: $0,

@@ -132,7 +132,7 @@ extension AuditRule {
     switch self {
     case .failsafeOff: [.demotedWithoutDCS]
     case .rewindOff: [.rewindImpossible, .timelineSplit]
-    case .watchdogOff, .memberDuplicate: [.dualPrimary]
+    case .watchdogOff, .memberDuplicate, .ttlCapped: [.dualPrimary]
     case .noFailoverCandidate, .failoverManual: [.noPromotableMember]
     case .loopbackAdvertised: [.noPromotableMember, .replicationBroken, .replicaCreationFailed, .dcsUnreachable]
     case .syncWithoutSpare, .syncUnmanaged: [.commitsWaiting]

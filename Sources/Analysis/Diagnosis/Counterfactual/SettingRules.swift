@@ -16,7 +16,13 @@ struct SettingRules: Sendable {
       return "\(name.rawValue)=\(secondsText(value)): Patroni's minimum is \(secondsText(least))."
     }
     guard values.isAsked(.ttl, .loopWait, .retryTimeout) else { return low }
-    return low + [times].compactMap { $0 }
+    return low + [cap, times].compactMap { $0 }
+  }
+
+  private var cap: String? {
+    guard let limit = values.longestTTL, let ttl = values.now(.ttl), ttl.lower > limit else { return nil }
+    let rule = "loop_wait + 2 × retry_timeout must not exceed that"
+    return "ZooKeeper grants a ttl of at most \(secondsText(limit)) unless its maxSessionTimeout is raised; \(rule)."
   }
 
   /// Whether the values in the log certainly break the rule about the three times.

@@ -6,6 +6,8 @@ struct SettingValues: Sendable {
   /// Settings for which the log shows a value, not only bounds.
   private var stated: Set<SettingName> = []
   private var hypotheses: [SettingName: Double] = [:]
+  /// The longest `ttl` that the DCS grants by default, in seconds; nil if it has no limit.
+  var longestTTL: Double?
 
   init(observed settings: [ObservedSetting], hypotheses: [HypotheticalSetting] = []) {
     for setting in settings where setting.problem == nil {

@@ -40,8 +40,11 @@ struct WaitOutcomeReader: Sendable {
   private func lockExpiry(_ expiry: LockExpiry, _ recorded: Double, from start: Estimate) -> WaitOutcome {
     guard values.isAsked(.ttl, .loopWait) else { return WaitOutcome(length: Estimate(recorded)) }
     let age = expiry.freeAt.seconds(since: expiry.renewedAt)
-    let was = likelyTTL(expiry)
-    let ttl = values.asked(.ttl) ?? was
+    // A lock that has outlived the usual limit shows that the limit was raised.
+    let limit = values.longestTTL.flatMap { age <= $0 + expiry.noticing.upper + Slack.report ? $0 : nil } ?? .infinity
+    let was = min(likelyTTL(expiry), limit)
+    let ttl = min(values.asked(.ttl) ?? was, limit)
+
     let noticing = max(0, age - was)
     let renewed = renewal(of: expiry)
     let end = Estimate(

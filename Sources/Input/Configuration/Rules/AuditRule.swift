@@ -4,6 +4,7 @@ public enum AuditRule: String, CaseIterable, Sendable {
   case bootstrapDiffers = "bootstrap_differs"
   case settingOverridden = "setting_overridden"
   case timingRuleBroken = "timing_rule_broken"
+  case ttlCapped = "ttl_capped"
   case failsafeOff = "failsafe_off"
   case rewindOff = "rewind_off"
   case watchdogOff = "watchdog_off"
@@ -54,6 +55,7 @@ public enum AuditRule: String, CaseIterable, Sendable {
     case .settingOverridden: "If another member lacks it, a failover changes how the database behaves."
     case .timingRuleBroken:
       "Since 3.2, Patroni runs with other values than the written ones; before, the lock may expire under a working primary."
+    case .ttlCapped: "Patroni does not notice the shorter session. A primary that is cut off may outlive its lock."
     case .failsafeOff: "When the DCS is out, a healthy primary steps down."
     case .rewindOff: "A former primary that has diverged stays out until it is copied anew."
     case .watchdogOff: "If Patroni hangs or is killed, its server stays primary beside the next one."

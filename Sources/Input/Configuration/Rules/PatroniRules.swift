@@ -1,3 +1,5 @@
+import Model
+
 /// Patroni's three times, in seconds.
 struct PatroniTiming: Equatable {
   var ttl: Int
@@ -19,7 +21,9 @@ struct PatroniTiming: Equatable {
 extension ConfiguredMember {
   private typealias Finding = Audit.Finding
 
-  var findings: [Audit.Finding?] { ignored + outdated + [brokenTiming, rewind, unmanagedSynchrony, keptWAL] + choices }
+  var findings: [Audit.Finding?] {
+    ignored + outdated + [brokenTiming, cappedTTL, rewind, unmanagedSynchrony, keptWAL] + choices
+  }
 
   var timing: PatroniTiming? {
     guard let ttl = inForce("ttl")?.number, let loop = inForce("loop_wait")?.number,
@@ -28,7 +32,14 @@ extension ConfiguredMember {
     return PatroniTiming(ttl: ttl, loopWait: loop, retryTimeout: retry)
   }
 
-  var timingInForce: PatroniTiming? { adjustsTiming ? timing?.adjusted : timing }
+  var timingInForce: PatroniTiming? {
+    guard var timing = requestedTiming else { return nil }
+    if own.has("zookeeper") { timing.ttl = min(timing.ttl, ZooKeeperDefaults.longestSession) }
+    return timing
+  }
+
+  private var requestedTiming: PatroniTiming? { adjustsTiming ? timing?.adjusted : timing }
+
   private var adjustsTiming: Bool { source.version?.isVersion(before: [3, 2]) != true }
 
   /// The switches without which a cluster loses writes or members.
@@ -100,6 +111,23 @@ extension ConfiguredMember {
       .timingRuleBroken,
       at: self["ttl"] ?? self["loop_wait"] ?? self["retry_timeout"],
       "\(timing.text) \(problem) at least loop_wait + 2 × retry_timeout.",
+      instead: tune(values.filter { inForce($0)?.number != $1 }.map { ($0, "\($1)") })
+    )
+  }
+
+  /// Patroni requests `ttl` as the timeout of its ZooKeeper session, and ignores what the server grants.
+  private var cappedTTL: Finding? {
+    guard let requested = requestedTiming, let granted = timingInForce, granted.ttl < requested.ttl else { return nil }
+    let limit = granted.ttl
+    let fits = granted.loopWait + 2 * granted.retryTimeout <= limit
+    let safe = fits ? granted : PatroniTiming(ttl: limit, loopWait: 10, retryTimeout: (limit - 10) / 2)
+    let values = [("ttl", safe.ttl), ("loop_wait", safe.loopWait), ("retry_timeout", safe.retryTimeout)]
+    return Finding(
+      .ttlCapped,
+      at: inForce("ttl"),
+      "ttl is \(requested.ttl), but ZooKeeper grants at most \(limit) s unless its maxSessionTimeout or tickTime was raised."
+        + (fits ? "" : " That is less than loop_wait + 2 × retry_timeout."),
+      question: fits ? "Does ZooKeeper run with its default maxSessionTimeout?" : nil,
       instead: tune(values.filter { inForce($0)?.number != $1 }.map { ($0, "\($1)") })
     )
   }
