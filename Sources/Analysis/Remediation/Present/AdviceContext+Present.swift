@@ -41,6 +41,7 @@ extension AdviceContext {
     isStackStopped = members.allSatisfy(\.isHalted)
     (store.isOut, store.hasMajority) = (present.isStoreOut, !present.isStoreOut)
     store.cutOff = members.filter(\.isCutOff).map(\.name)
+    if present.stores.contains(where: { $0.health == .expiredCertificate }) { store.refusal = .encryption }
     if present.stores.contains(where: { $0.health == .full }) { store.refusal = .full }
     if !present.stores.isEmpty {
       store.members = present.stores.map { Runtime($0.program) }

@@ -16,7 +16,19 @@ enum FixKnownProblem: RemedyDefinition {
   /// All other advice comes with the line or the setting that shows the problem.
   static func remedies(in advice: Advice) -> [Step] {
     advice.context.members.filter { resumesReplay(on: $0, in: advice) }.map { resumingReplay(on: $0, in: advice) }
-      + advice.faults.compactMap { allowingWrites(after: $0, in: advice) }
+      + advice.faults.compactMap { allowingWrites(after: $0, in: advice) ?? renewingCertificate(after: $0) }
+  }
+
+  private static func renewingCertificate(after fault: Fault) -> Step? {
+    guard case .expiredCertificate(let program) = fault.kind else { return nil }
+    return Step(
+      code: code,
+      urgency: .now,
+      summary: "Renew the expired certificate of \(program.title): Patroni cannot open a new connection to it. "
+        + "etcd reads the new file without a restart.",
+      verify: ["failscope check finds no expired certificate"],
+      answers: [.atRisk]
+    )
   }
 
   private static func allowingWrites(after fault: Fault, in advice: Advice) -> Step? {

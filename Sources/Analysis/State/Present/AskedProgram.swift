@@ -44,6 +44,8 @@ package struct AskedStore: Hashable, Sendable {
     case full
     /// Its alarm CORRUPT is raised.
     case corrupt
+    /// It takes no new connection of a client that verifies its certificate.
+    case expiredCertificate
     /// None of the members that could ask got an answer.
     case silent
     case unknown

@@ -13,6 +13,8 @@ package struct Fault: Sendable {
     case unchecked(AskedEntrance, [String])
     case deadReadPort(AskedProgram, Int)
     case cutOffStore(AskedProgram)
+    case expiredCertificate(AskedProgram)
+
     case cutOff, secondPrimary, silentAgent, server, stream
     case replay(AskedMember.Replay)
     case refusal(AskedMember.Refusal)
@@ -135,6 +137,8 @@ extension Present {
     let isAnyHeard = stores.contains { $0.health == .healthy || $0.health == .leaderless }
     return switch store.health {
     case .silent where isAnyHeard: Fault(kind: .cutOffStore(program), clause: "\(program.title) does not answer")
+    case .expiredCertificate:
+      Fault(kind: .expiredCertificate(program), clause: "the certificate of \(program.title) has expired")
     case .corrupt where !isStoreOut: Fault(kind: .noQuorum, clause: storeOutage)
     case .leaderless where !isStoreOut:
       Fault(kind: .cutOffStore(program), clause: "\(program.title) has no contact with the rest of the DCS")

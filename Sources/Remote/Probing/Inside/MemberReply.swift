@@ -31,6 +31,9 @@ struct MemberReply {
       ["login", "clear text", "md5", "setting", "tls", "driver", "configuration", nil].contains(failure)
     }
 
+    /// These are OpenSSL's words about the server's certificate, not about the client's.
+    var hasExpiredCertificate: Bool { failure == "tls" && json["reason"]?.string == "certificate has expired" }
+
     var unanswered: Unanswered {
       switch failure {
       case "refused": Unanswered(.refused, "connection refused")

@@ -52,6 +52,8 @@ struct StoreHealth {
       store.health = told.value
       // It may run in a container on that host, or behind a proxy there.
       if program.process == .absent { store.program.process = .unknown }
+    } else if heard.contains(where: \.hasExpiredCertificate) {
+      store.health = .expiredCertificate
     } else if let doubt = heard.first(where: \.isUnasked) {
       unasked.append("etcd on \(program.node) could not be asked: \(doubt.unanswered.words)")
     } else if !heard.isEmpty {
