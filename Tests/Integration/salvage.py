@@ -1,7 +1,9 @@
 """Starts a copy of a data directory as `failscope explain salvage_diverged_writes` says."""
+import os
+
 from hosts import VERSION
 
-PG_BIN = f"/usr/lib/postgresql/{VERSION}/bin"
+PG_BIN = os.environ.get("PG_BIN", f"/usr/lib/postgresql/{VERSION}/bin")
 
 
 def start_commands(case, folder):

@@ -36,6 +36,8 @@ class Salvage(Case):
         with open(self.folder / name / "postgresql.conf", "a") as file:
             file.write(f"port = {port}\nunix_socket_directories = '.'\nwal_level = logical\nmax_prepared_transactions = 5\n"
                        "max_replication_slots = 20\nlog_connections = on\n")
+            if int((self.folder / name / "PG_VERSION").read_text()) >= 18:
+                file.write("max_active_replication_origins = 20\n")
         self.addCleanup(self.kill, name)
         self.as_owner(f"{PG_BIN}/pg_ctl -D {name} -l {name}.log start")
         self.sql(name, "CREATE TABLE orders (id int PRIMARY KEY)")
@@ -94,6 +96,13 @@ class Salvage(Case):
 
     def test_it_starts_with_logical_slots(self):
         self.sql("old", "SELECT pg_create_logical_replication_slot('slot' || n, 'pgoutput') FROM generate_series(1, 12) AS n")
+        self.copy()
+        self.start_copy()
+        self.assertEqual(self.sql("copy", "SELECT count(*) FROM orders"), "2")
+
+    def test_it_starts_with_many_replication_origins(self):
+        self.sql("old", "SELECT pg_replication_origin_create('origin' || n) FROM generate_series(1, 11) AS n",
+                 "SELECT pg_replication_origin_advance('origin' || n, '0/1') FROM generate_series(1, 11) AS n", "CHECKPOINT")
         self.copy()
         self.start_copy()
         self.assertEqual(self.sql("copy", "SELECT count(*) FROM orders"), "2")

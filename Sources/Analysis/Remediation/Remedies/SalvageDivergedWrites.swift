@@ -23,6 +23,9 @@ enum SalvageDivergedWrites: MemberRepair {
         printf '%s\n' "listen_addresses=''" "unix_socket_directories='.'" \
           max_worker_processes=0 max_logical_replication_workers=0 \
           wal_level=logical max_replication_slots=1000 > postgresql.conf &&
+        awk '$1 >= 18 { print "max_active_replication_origins=1000" }' \
+          PG_VERSION >> postgresql.conf &&
+
         LC_ALL=C PG_BIN/pg_controldata . | sed -n \
           -e 's/^max_prepared_xacts setting:/max_prepared_transactions/p' \
           -e 's/^max_locks_per_xact setting:/max_locks_per_transaction/p' \
