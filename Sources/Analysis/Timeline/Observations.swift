@@ -58,7 +58,13 @@ public final class Observations: Sendable {
   /// The containers or hosts whose lines were left out as those of other services.
   public let foreignServices: [String]
 
+  /// Whether another program than a proxy names the member.
+  package func isNamedBesideProxy(_ member: String) -> Bool {
+    occurrences.all.contains { $0.role != .proxy && [$0.member, $0[.leader], $0[.member]].contains(member) }
+  }
+
   public init(
+
     chronology: Chronology,
     sources: [Source],
     origin: Origin = Origin(),
@@ -113,7 +119,9 @@ public final class Observations: Sendable {
     let own = zip(sources, contents).filter { $1.isServers || $1.isAgents }.map(\.0)
     var origin = own.firstNonNil(\.origin) ?? origin
     origin[.namespace] = origin[.namespace] ?? Observations.namespace(in: occurrences, own.compactMap(\.viewer))
+    origin.isPodman = sources.contains(where: \.isOfPodman)
     self.origin = origin
+
     firstAt = first
     let whole = first...max(first, lastAt)
     let routine = RoutineLines(occurrences, whole: whole)

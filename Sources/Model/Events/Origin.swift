@@ -16,6 +16,7 @@ public struct Origin: Hashable, Sendable {
   /// Those of its Compose project, if Docker was asked; no prefix has them.
   public var containers: [ContainerFacts] = []
   package var access = Access()
+  package var isPodman = false
 
   public init(_ values: [Key: String?] = [:]) { for (key, value) in values { self[key] = value } }
 
@@ -51,6 +52,9 @@ public struct Origin: Hashable, Sendable {
   /// Each with a leading blank.
   public var kubectlOptions: String { option("namespace", .namespace) + option("context", .context) }
   public var composeOptions: String { option("project-name", .project) }
+
+  /// The command that controls its services.
+  package var compose: String { (isPodman ? "podman-compose" : "docker compose") + composeOptions }
 
   private func option(_ name: String, _ key: Key) -> String { self[key].map { " --\(name)=\($0)" } ?? "" }
 }

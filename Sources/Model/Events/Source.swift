@@ -28,6 +28,8 @@ public struct Source: Hashable, Sendable {
   public var outsider: Outsider?
   /// The instances of systemd's templates that wrote its lines, such as `patroni@15-shop`.
   public var units: Set<String> = []
+  /// Whether its prefix is that of `podman-compose logs`, as in `[pg1] |`.
+  package var isOfPodman = false
   /// Where each of the files that were read begins, in their order; empty if there was only one.
   package var files: [FileStart] = []
 

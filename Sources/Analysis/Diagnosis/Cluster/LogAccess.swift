@@ -34,7 +34,7 @@ final class LogAccess {
       let service = place == name || found.isService ? place : MemberPlace.service(place)
       let isService = found.isService || service != place || place == name || place == "NAME"
       return
-        "docker \(isService ? "compose\(observations.origin.composeOptions) " : "")logs --timestamps --since \(since) --until \(until) \(service)"
+        "\(isService ? observations.origin.compose : "docker") logs --timestamps --since \(since) --until \(until) \(service)"
     case .dockerTimestamps, .dockerJSON:
       return "docker logs --timestamps --since \(since) --until \(until) \(place)"
     case .kubectl, .stern, .cri:
@@ -58,7 +58,7 @@ final class LogAccess {
   /// What fetches a cut log again; one command does that for all services of Compose.
   func wholeCommand(for source: SourceID, component: String) -> String? {
     if [.compose, .composeTimestamps].contains(observations.sources[source]?.framing) {
-      return "docker compose\(observations.origin.composeOptions) logs --timestamps | failscope"
+      return "\(observations.origin.compose) logs --timestamps | failscope"
     }
     return observations.directory.member(ofSource: source).flatMap { readyCommand(for: $0, component: component) }
   }

@@ -43,7 +43,9 @@ public struct CommandBlock: Hashable, Sendable {
 
   /// The other lines after a comment are for a file.
   static func isShell(_ line: String) -> Bool {
-    ["docker ", "kubectl ", "patronictl ", "pg_autoctl ", "repmgr ", "ssh ", "sudo "].contains(where: line.hasPrefix)
+    ["docker ", "podman-compose ", "kubectl ", "patronictl ", "pg_autoctl ", "repmgr ", "ssh ", "sudo "].contains(
+      where: line.hasPrefix
+    )
       || !line.hasPrefix("#") && line.contains("  # on ")
   }
 

@@ -13,7 +13,7 @@ struct DataCopy {
     let name = ShellWord.word(member.name.contains("/") ? nil : member.name, or: "MEMBER")
     func file(_ part: String) -> String { "\(name)-\(part)-$(date +%F-%H%M%S).tar" }
     let own = place.filling(member.dataDirectoryWord)
-    let isGuessed = Placeholder.words.contains(own) && place.isDocker && place.removed == nil
+    let isGuessed = Placeholder.words.contains(own) && place.isDocker && place.removed == nil && !place.origin.isPodman
     let directory = isGuessed ? ShellWord.word(member.usualDataDirectory, or: own) : own
     // The shell creates the archive before tar runs, so a wrong path would leave an empty file that looks like a copy.
     if isGuessed {
@@ -28,7 +28,10 @@ struct DataCopy {
       return
     }
     let mounts = place.container?.mounts
-    if place.removed != nil || mounts?.contains(where: { (directory + "/").hasPrefix($0 + "/") }) == true {
+    // podman-compose has no `cp`.
+    if place.removed != nil || place.origin.isPodman
+      || mounts?.contains(where: { (directory + "/").hasPrefix($0 + "/") }) == true
+    {
       commands += [place.runningBeside("tar", options).writing(to: file(state))]
       return
     }

@@ -17,7 +17,10 @@ extension Runtime {
     let text =
       if let removed {
         "\(removed.compose) up --detach --no-deps \(removed.serviceWord)"
+      } else if kind == .composeService, origin.isPodman {
+        "\(docker) start \(word)"
       } else if kind == .composeService {
+
         // Plain `up` may replace this service and all that it depends on, and `start` starts and awaits those.
         "\(docker) up --detach --no-deps --no-recreate \(word)"
       } else {
@@ -76,7 +79,8 @@ extension Runtime {
     switch kind {
     case .host: runningHere("sudo systemctl \(verb) \(unit(of: program))")
     case .container: Command("docker \(verb) \(word)")
-    case .composeService: Command("\(docker) \(verb)\(verb == "restart" ? " --no-deps" : "") \(word)")
+    case .composeService:
+      Command("\(docker) \(verb)\(verb == "restart" && !origin.isPodman ? " --no-deps" : "") \(word)")
     case .pod: Command("kubectl delete pod \(word)")
     }
   }

@@ -56,7 +56,7 @@ struct Runtime: Hashable, Sendable {
     return instances.isEmpty ? program : ShellWord.word(instances.only, or: "UNIT")
   }
 
-  /// `docker`, or `docker compose` for a service.
+  /// `docker`, or `docker compose` or `podman-compose` for a service.
   var docker: String { kind == .composeService ? compose : "docker" }
 
   /// A command with the paths that this container or host has.
@@ -81,7 +81,7 @@ struct Runtime: Hashable, Sendable {
     return "ssh \(isInteractive ? "-t" : "-n") \(target) \(ShellWord.remote(rights + filling(command)))"
   }
 
-  private var compose: String { "docker compose" + origin.composeOptions }
+  private var compose: String { origin.compose }
 
   /// The name as a command takes it; a pod's is followed by its namespace.
   var word: String {

@@ -67,6 +67,8 @@ extension Runtime {
   mutating func locate(_ source: SourceID?, in observations: Observations) {
     let own = source.flatMap { observations.sources[$0]?.origin }
     origin = own ?? observations.origin
+    // podman-compose prints the names of services, not those of containers.
+    if kind == .container, origin.isPodman { kind = .composeService }
     if kind == .host { units = observations.units(on: name) }
     guard let own, own[.pod] == nil, let known = own[.service] ?? own[.container] ?? own[.host] else { return }
     (kind, name) = (own[.service] != nil ? .composeService : own[.container] != nil ? .container : .host, known)

@@ -77,6 +77,7 @@ enum InvestigateCrash: SingleRemedy {
     case .container:
       let state = "'{{.State.ExitCode}} {{.State.OOMKilled}} {{.State.FinishedAt}}'"
       return ["docker inspect --format \(state) \(place.word)", kernel].map { Command($0) }
+    case .composeService where place.origin.isPodman: return ["\(place.docker) ps", kernel].map { Command($0) }
     case .composeService: return ["\(place.docker) ps --all --format json \(place.word)", kernel].map { Command($0) }
     case .pod:
       return [

@@ -27,7 +27,8 @@ struct LinePattern: Hashable, Sendable {
 
   /// The prefixes of known tools, in the order in which they are tried.
   static let known = [
-    LinePattern("C_| ", .compose), LinePattern("[C]_| ", .compose), LinePattern("[pod/P/P] ", .kubectl),
+    LinePattern("C_| ", .compose), LinePattern("[C]_| ", .compose), LinePattern("[C]| ", .compose),
+    LinePattern("[pod/P/P] ", .kubectl),
     LinePattern("T S ", .cri), LinePattern("T H I", .journaldISO), arrival, LinePattern("L ", .dockerTimestamps),
     LinePattern("U H I", .svlogd), LinePattern("U ", .svlogd), LinePattern("J H I", .journaldShort),
     LinePattern("[N.N] H I", .journaldShort), LinePattern("[_N.N] H I", .journaldShort),

@@ -31,7 +31,10 @@ public struct SourceTable: Sendable {
       named: name(bytes.text(found.name), found.nameKind)
     )
     sources[origin.source.index].origin = place
+    sources[origin.source.index].isOfPodman =
+      found.nameKind == .container && found.name.lowerBound > 0 && bytes[found.name.lowerBound - 1] == UInt8(ascii: "[")
     named[key] = origin
+
     return origin
   }
 
