@@ -103,6 +103,13 @@ class Backends(LoginCase):
         self.hide_statistics()
         self.check(status=0)
 
+    def test_a_server_that_only_the_proxy_knows_is_no_member(self):
+        self.start_proxy()
+        commands = "add server primary/x 192.0.2.254:5999 check inter 1s fall 1; enable health primary/x; enable server primary/x"
+        self.cluster.on(3, f"echo '{commands}' | socat - {SOCKET}")
+        self.cluster.until(lambda: "primary/x is DOWN" in self.cluster.file(3, "/var/log/haproxy.log").read_text(), seconds=30)
+        self.assertNotRegex(self.check(status=0), STARTS)
+
     def test_a_running_address_that_belongs_to_a_name_is_no_change(self):
         self.start_proxy("listen writes\n  bind :5010\n  option tcplog\n" + MEMBERS.replace("db1 192.0.2.1:", "db1 db1:"))
         self.check(status=0)
@@ -178,6 +185,17 @@ class Libpq(LoginCase):
     def test_the_server_is_verified(self):
         self.start_route()
         self.expect_login(sslmode="verify-full", sslrootcert=f"{KEYS}/root.crt")
+
+    def test_a_certificate_for_another_name_leaves_no_line(self):
+        def serve(name):
+            self.cluster.sql(1, f"ALTER SYSTEM SET ssl_cert_file = '{KEYS}/{name}.crt'",
+                             f"ALTER SYSTEM SET ssl_key_file = '{KEYS}/{name}.key'", "SELECT pg_reload_conf()")
+
+        self.addCleanup(serve, "db3")
+        serve("stranger")
+        self.start_route()
+        self.expect_refusal("hostname mismatch", sslmode="verify-full", sslrootcert=f"{KEYS}/stranger.crt")
+        self.assertNotIn("SSL", self.cluster.on(1, "cat /var/log/postgresql/*; journalctl"))
 
     def test_the_certificate_is_revoked(self):
         self.start_route()

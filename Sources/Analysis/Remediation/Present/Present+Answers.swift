@@ -65,7 +65,9 @@ extension Present {
     // Compose knows all of its containers, while a host may have been left out.
     let isOnHosts = own.contains { $0.patroni.container == nil }
     let asked = answers.members.map { canonical($0.name) }
-    for name in (cluster.members.map(\.name) + (isOnHosts ? known.members.map(\.name) : [])).distinct
+    // A proxy may have servers that are no members.
+    let logged = known.members.map(\.name).filter(observations.isNamedBesideProxy)
+    for name in (cluster.members.map(\.name) + (isOnHosts ? logged : [])).distinct
     where !asked.contains(name) {
       add(unasked: name, in: cluster, isOnHost: isOnHosts)
     }

@@ -6,7 +6,8 @@ import ipaddress
 import re
 import socket
 import time
-from contextlib import closing
+from contextlib import closing, suppress
+from fnmatch import fnmatchcase
 from typing import Any, Optional
 
 import wire
@@ -35,6 +36,14 @@ def may_admit(rules: str, user: str, source: Any) -> bool:
         if is_near and is_named and words[:2] == ["host", "all"]:
             return False
     return not rules
+
+
+def may_be_for(certificate: Json, host: str) -> bool:
+    """False only if no name in the certificate fits. The connection that logs in is verified by OpenSSL."""
+    names = [name for _, name in certificate.get("subjectAltName", ())]
+    names += [name for part in certificate.get("subject", ()) for key, name in part if key == "commonName"]
+    # An IPv6 address has several spellings.
+    return ":" in host or any(fnmatchcase(host.lower(), str(name).lower()) for name in names)
 
 
 class Round(Probe):
@@ -90,6 +99,8 @@ class Round(Probe):
 
     def try_transports(self, answer: Json, entrance: Json) -> None:
         """With and without TLS, in libpq's order. Unlike libpq, it does not try a refused password again."""
+        if self.settings.mode == "verify-full":
+            self.check_name(answer, entrance)
         attempts = self.settings.tls_attempts()
         for asks_for_tls in attempts:
             with socket.create_connection((entrance["host"], entrance["port"])) as link:
@@ -108,6 +119,21 @@ class Round(Probe):
                         raise
                 finally:
                     session.link.close()
+
+    def check_name(self, answer: Json, entrance: Json) -> None:
+        """Python aborts the handshake at a wrong name, which the server logs. Like libpq, this completes it and leaves."""
+        context = self.settings.tls_context()
+        context.check_hostname = False
+        with socket.create_connection((entrance["host"], entrance["port"])) as link:
+            answer["port"]["connects"] = True
+            if not wire.Session(link, on_reply=lambda: answer.update(admitted=True)).offers_tls():
+                return
+            with context.wrap_socket(link, server_hostname=entrance["host"]) as secure:
+                certificate = secure.getpeercert()
+                with suppress(OSError):
+                    secure.unwrap()
+        if not may_be_for(certificate or {}, entrance["host"]):
+            raise tls_error(f"hostname mismatch, certificate is not valid for {entrance['host']}")
 
     def find_server(self, answer: Json, session: wire.Session, entrance: Json) -> None:
         database = entrance["database"] or self.postgres.get("database", "postgres")
