@@ -734,12 +734,14 @@ messages:
     versions: '1.12-1.25'
     origin: admin.c
     heads: [process, process_unzoned, process_old, process_text]
-    pattern: '(?<error>pooler is not paused/suspended|database (?<database>.+) is not paused)$'
+    pattern: '(?<error>pooler is not paused(?:/suspended)?|database (?<database>.+) is not paused)$'
     event: pooler.command_refused
     set: {action: RESUME}
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] ERROR pooler is not paused/suspended'
         fields: {error: pooler is not paused/suspended, action: RESUME}
+      - line: '2025-08-10 21:57:39.244 UTC [1] ERROR pooler is not paused'
+        fields: {error: pooler is not paused, action: RESUME}
       - line: '2025-08-10 21:57:39.244 UTC [1] ERROR database shop is not paused'
         fields: {error: database shop is not paused, database: shop, action: RESUME}
   - id: paused_by_signal
