@@ -1,18 +1,23 @@
 """What clients and operators do to a healthy cluster every day."""
 import itertools
+import os
+import signal
 import subprocess
+import tempfile
 import threading
 import time
 from collections.abc import Callable
 from contextlib import closing, suppress
 from dataclasses import dataclass
+from pathlib import Path
 
-from .. import wire
+from .. import programs, wire
 from ..cluster import PASSWORDS
 from .shop import HICCUP, PRIMARY, STANDBY, Shop
 
 PAUSE = 4.0
 RARE_EVERY_ROUNDS = 6
+RESTORED = "restored"
 
 
 @dataclass(frozen=True)
@@ -22,6 +27,8 @@ class Kind:
     # Empty where the program logs nothing.
     logs: str
     is_rare: bool = False
+    # It would repair a trouble, or fail because of one.
+    needs_calm: bool = False
 
 
 def scan(shop: Shop, service: str, port: int) -> None:
@@ -79,7 +86,45 @@ def base_backup(shop: Shop) -> None:
                          user="replicator", password=PASSWORDS["LAB_REPLICATION_PASSWORD"]))
 
 
+def drop_connection(shop: Shop) -> None:
+    """Ends the session of one write of the monitor, which waits for a lock so that it cannot be missed."""
+    waiting = "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE NOT granted AND relation = 'test_data'::regclass"
+    with closing(shop.session()) as holder:
+        holder.query("BEGIN; LOCK test_data")
+        shop.until(lambda: holder.query(waiting), "write of the monitor", 5)
+
+
+def restart_standby(shop: Shop) -> None:
+    shop.perform(f"restart {STANDBY}")
+    shop.until(lambda: shop.holds("SELECT count(*) > 0 FROM pg_stat_replication WHERE state = 'streaming'"), "stream")
+
+
+def restore_test(shop: Shop) -> None:
+    """Starts a base backup as another service, until it has left recovery."""
+    program = f"{programs.postgres_directory(shop.options.postgres)}/postgres"
+    with tempfile.TemporaryDirectory() as data:
+        shop.run(shop.client("pg_basebackup", f"--pgdata={data}", "--checkpoint=fast", "--no-sync",
+                             user="replicator", password=PASSWORDS["LAB_REPLICATION_PASSWORD"]))
+        Path(data, "recovery.signal").touch()
+        Path(data, "postgresql.conf").write_text(f"restore_command = false\nlisten_addresses = ''\nunix_socket_directories = '{data}'\n"
+                                                 "wal_level = logical\nlog_timezone = UTC\nfsync = off\n")
+        subprocess.run(["chown", "-R", "postgres", data], check=True)
+        began = time.time()
+        reader, writer = os.pipe()
+        shop.cluster.journal.attach(RESTORED, "stderr", reader)
+        with subprocess.Popen([program, "-D", data], user="postgres", cwd=data, stderr=writer) as server:
+            os.close(writer)
+            try:
+                shop.until(lambda: shop.has_logged("ready to accept connections", began), "end of the restore", 60)
+                time.sleep(PAUSE)
+            finally:
+                server.send_signal(signal.SIGINT)
+
+
 KINDS = [
+    Kind("dropped connection of the monitor", drop_connection, "due to administrator command", needs_calm=True),
+    Kind("restore test", restore_test, "archive recovery complete", is_rare=True, needs_calm=True),
+    Kind("restart of the standby", restart_standby, "was shut down in recovery", is_rare=True, needs_calm=True),
     Kind("password at the server", lambda shop: shop.psql("SELECT 1", user="analyst", password="typo"), 'failed for user "analyst"'),
     Kind("statement timeout", lambda shop: shop.psql("SET statement_timeout = 200", "SELECT pg_sleep(2)"), "due to statement timeout"),
     Kind("scan of PostgreSQL", lambda shop: scan(shop, PRIMARY, 5432), "invalid length of startup packet"),
@@ -121,6 +166,8 @@ class Noise(threading.Thread):
         super().__init__(daemon=True)
         self.shop = shop
         self.ended = threading.Event()
+        self.is_calm = True
+        self.turn = threading.Lock()
         self.made: list[tuple[float, Kind]] = []
         self.failures: list[str] = []
 
@@ -133,14 +180,25 @@ class Noise(threading.Thread):
 
     def run(self) -> None:
         for kind in (kind for number in itertools.count() for kind in KINDS if not kind.is_rare or number % RARE_EVERY_ROUNDS == 0):
-            self.made.append((time.time(), kind))
-            try:
-                kind.make(self.shop)
-            except (OSError, RuntimeError, subprocess.SubprocessError, wire.ServerError) as error:
-                self.failures.append(f"{kind.name}: {error}")
+            with self.turn:
+                if kind.needs_calm and not self.is_calm:
+                    continue
+                self.make(kind)
             time.sleep(PAUSE)
             if self.ended.is_set():
                 return
+
+    def make(self, kind: Kind) -> None:
+        self.made.append((time.time(), kind))
+        try:
+            kind.make(self.shop)
+        except (OSError, RuntimeError, subprocess.SubprocessError, wire.ServerError) as error:
+            self.failures.append(f"{kind.name}: {error}")
+
+    def end_calm(self) -> None:
+        """Waits for the kind that is being made."""
+        with self.turn:
+            self.is_calm = False
 
     def problems(self) -> list[str]:
         first = {kind: at for at, kind in reversed(self.made)}

@@ -40,6 +40,7 @@ def run(failscope: str, name: str, troubles: list[str], times: Times, folder: Pa
             with noise:
                 announce("noise")
                 shop.idle(times.noise)
+                noise.end_calm()
                 for trouble in dict.fromkeys(troubles):
                     save(folder, episodes, noise)
                     episodes.append(play(shop, trouble, times, alerts))
