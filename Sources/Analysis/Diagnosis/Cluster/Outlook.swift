@@ -7,6 +7,9 @@ package struct Outlook: Sendable {
   /// By the incident's id, the phase that reports have only once it has ended.
   package var pendingPhases: [String: Phase] = [:]
   package var concern: Concern?
+  /// By the incident's id, until when its trouble may still pass as everyday noise or maintenance.
+  package var suspicions: [String: Instant] = [:]
+
   /// Whether a member logs every few seconds, so that a silence of all logs means trouble.
   package let hasHeartbeats: Bool
 
@@ -24,6 +27,9 @@ package struct Outlook: Sendable {
         programs: programs,
         earlier: earlier
       ).chain
+    for (incident, facts) in zip(log.incidents, log.facts) where incident.status != .resolved {
+      suspicions[incident.id] = facts.suspectedUntil
+    }
     guard let index = log.incidents.lastIndex(where: { $0.status == .ongoing }) else { return }
     lockWait = log.lockWait
     pendingPhases[log.incidents[index].id] = lockWait?.phase ?? OpenWait(facts: log.facts[index]).clientRecovery

@@ -195,13 +195,21 @@ struct Segmentation {
   /// A few short failures of a client without any other sign are no incident.
   private func isIncident(_ draft: IncidentDraft) -> Bool {
     guard draft.isClientsOnly else { return true }
-    let unanswered = draft.disturbances.filter { !$0.evidence.contains(where: \.isStatementError) }
-    return unanswered.count >= 5 || unanswered.contains { $0.window.to == nil }
-      || draft.disturbances.contains { $0.evidence.count > 3 || $0.window.seconds ?? 0 > ClientTime.timeout }
+    return draft.hasFailuresOfIncident || draft.unansweredFailures.contains { $0.window.to == nil }
   }
 }
 
 extension IncidentDraft {
+  /// Whether clients have failed so often or so long that no later write makes it harmless.
+  var hasFailuresOfIncident: Bool {
+    unansweredFailures.count >= 5
+      || disturbances.contains { $0.evidence.count > 3 || $0.window.seconds ?? 0 > ClientTime.timeout }
+  }
+
+  fileprivate var unansweredFailures: [Disturbance] {
+    disturbances.filter { !$0.evidence.contains(where: \.isStatementError) }
+  }
+
   /// For a primary that was replaced several times, the last time: only a return after that restores it.
   func lossOf(_ member: String) -> Instant {
     if let change = changes.last(where: { $0.oldPrimary == member }) { return change.acquiredAt }

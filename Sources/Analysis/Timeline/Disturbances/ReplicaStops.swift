@@ -103,3 +103,13 @@ extension ReplicaTrouble {
       && !occurrences.contains(.runtimeExited, .timelineDiverged, .faultDataCorrupt, member: member, in: meanwhile)
   }
 }
+
+extension Observations {
+  /// Whether a standby's trouble follows its `received fast shutdown request`, or the stop of its agent.
+  package func isRequestedStop(_ disturbance: Disturbance) -> Bool {
+    guard disturbance.kind == .replicaTrouble, let member = disturbance.member else { return false }
+    let before = Window(from: disturbance.start - ServerTime.restart, to: disturbance.start + Slack.report)
+    let request = occurrences.last(.serverShutdownRequested, .agentStopping, member: member, in: before)
+    return request.map { $0.mode != .immediate } ?? false
+  }
+}

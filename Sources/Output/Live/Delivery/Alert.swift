@@ -8,8 +8,11 @@ public struct Alert: Sendable, Codable {
   public var report: Report
   /// The cluster's name in the incident's first alert.
   public var cluster: String?
-  /// The severities in the incident's earlier alerts.
-  var earlierSeverities: [Severity] = []
+  /// Those of the incident's earlier alerts.
+  var earlierLevels: [AlertLevel] = []
+  /// Nil before the first escalation.
+  var escalation: Int?
+
   /// The system time of the change; nil in state from an older version.
   public var notedAt: Instant?
   var isReminder = false
@@ -21,7 +24,9 @@ public struct Alert: Sendable, Codable {
     case notice
     case report
     case cluster
-    case earlierSeverities = "earlier_severities"
+    case earlierLevels = "earlier_severities"
+    case escalation
+
     case notedAt = "noted_at"
   }
 
@@ -48,6 +53,8 @@ public struct Alert: Sendable, Codable {
     alert.notice.incident.incident = alert.report.incidents[0]
     return alert
   }
+
+  var level: AlertLevel { AlertLevel(incident.severity, escalation: escalation ?? 0) }
 
   var firstStep: Remedy? { report.advice(for: incident).first }
 

@@ -56,6 +56,7 @@ public struct Command: Sendable {
       "FAILSCOPE_ACTION": alert.notice.action.rawValue,
       "FAILSCOPE_INCIDENT": alert.id,
       "FAILSCOPE_REVISION": String(alert.notice.incident.revision),
+      "FAILSCOPE_ESCALATION": String(alert.level.escalation),
       "FAILSCOPE_WITHDRAWN": alert.notice.incident.isWithdrawn ? "1" : "0",
       "FAILSCOPE_KIND": incident.kind.rawValue,
       "FAILSCOPE_STATUS": incident.status.rawValue,

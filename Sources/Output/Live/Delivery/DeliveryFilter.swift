@@ -8,8 +8,11 @@ public struct ReportedIncident: Codable, Hashable, Sendable {
   var isOver: Bool
   /// The cluster's name in the first alert, because the labels that identify an alert must not change.
   var cluster: String?
-  /// All severities reported so far.
-  var severities: [Severity]
+  /// The levels reported so far, with the present one last.
+  var levels: [AlertLevel]
+  /// Empty if the incident names none; nil in the state of older versions.
+  var leader: String?
+
   /// Nil until lost writes or two primaries were reported, as in the state of older versions.
   var isDataHarmed: Bool?
 
@@ -19,7 +22,9 @@ public struct ReportedIncident: Codable, Hashable, Sendable {
     case severity
     case isOver = "is_over"
     case cluster
-    case severities
+    case levels = "severities"
+    case leader
+
     case isDataHarmed = "is_data_harmed"
   }
 
@@ -27,9 +32,20 @@ public struct ReportedIncident: Codable, Hashable, Sendable {
   fileprivate func labelling(_ alert: Alert) -> Alert {
     var alert = alert
     alert.cluster = cluster
-    alert.earlierSeverities = severities.filter { $0 != alert.incident.severity }
+    alert.escalation = escalation > 0 ? escalation : nil
+    alert.earlierLevels = levels.filter { $0 != alert.level }
     return alert
   }
+
+  fileprivate var escalation: Int { levels.last?.escalation ?? 0 }
+
+  /// Whether somebody who has acknowledged this state has to hear of the incident again.
+  fileprivate func isOutdone(by incident: Incident) -> Bool {
+    if incident.severity.rank < severity.rank { return true }
+    guard let leader, let new = incident.newPrimary else { return false }
+    return new != (leader.isEmpty ? incident.oldPrimary : leader)
+  }
+
 }
 
 /// Lets one alert through for each new state of an incident.
@@ -37,6 +53,8 @@ public struct DeliveryFilter: Sendable {
   /// An incident that ended more than this many seconds before it was found causes no alert.
   private static let maximumAge = 600.0
   private static let limit = 10_000
+  /// Older levels of an incident that keeps escalating were resolved long ago.
+  private static let mostLevels = 8
 
   private var reported: [String: ReportedIncident] = [:]
   private var order: [String] = []
@@ -44,6 +62,9 @@ public struct DeliveryFilter: Sendable {
   public init() {}
 
   public func reported(_ id: String) -> ReportedIncident? { reported[id] }
+
+  /// Whether receivers have an alert on the incident that is not over.
+  func isOpen(_ id: String) -> Bool { reported[id]?.isOver == false }
 
   public mutating func remember(_ id: String, _ state: ReportedIncident) {
     if reported.updateValue(state, forKey: id) == nil { order.append(id) }
@@ -60,12 +81,21 @@ public struct DeliveryFilter: Sendable {
       severity: alert.incident.severity,
       isOver: alert.isOver,
       cluster: alert.report.cluster.name,
-      severities: [alert.incident.severity],
+      levels: [AlertLevel(alert.incident.severity, escalation: 0)],
+      leader: alert.incident.newPrimary ?? "",
+
       isDataHarmed: alert.incident.impact.isDataHarmed ? true : nil
     )
-    if let last = reported[alert.id] {
+    if var last = reported[alert.id] {
+      let escalates = !now.isOver && last.isOutdone(by: alert.incident)
+      let level = AlertLevel(now.severity, escalation: last.escalation + (escalates ? 1 : 0))
       now.cluster = last.cluster
-      now.severities = last.severities.filter { $0 != now.severity } + [now.severity]
+      now.levels = (last.levels.filter { $0 != level } + [level]).suffix(Self.mostLevels)
+      now.leader = alert.incident.newPrimary ?? last.leader ?? ""
+      // A leader that is only named for the first time is no news.
+      if !escalates { last.leader = now.leader }
+      remember(alert.id, last)
+
       if now == last { return nil }
     } else if now.isOver || now.status == .resolved && (age ?? 0) > Self.maximumAge {
       return nil
@@ -76,6 +106,7 @@ public struct DeliveryFilter: Sendable {
 
   /// The alert that repeats an open incident; nil if receivers do not know the incident.
   public func reminder(of incident: TrackedIncident, in report: Report) -> Alert? {
+    guard isOpen(incident.id) else { return nil }
     var alert = reported[incident.id]?.labelling(
       Alert(IncidentNotice(action: .revised, incident: incident), in: report)
     )

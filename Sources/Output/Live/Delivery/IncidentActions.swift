@@ -18,6 +18,8 @@ package struct IncidentActions {
   /// Each receiver has a key that is the same in the next run.
   private var receivers: [(key: String, sender: AlertSender)] = []
   private var filter = DeliveryFilter()
+  private var patience = Patience()
+
   /// For open incidents of the last run, the receivers that have not heard of them.
   private var untold: [String: Set<String>] = [:]
   /// Writes `--report-dir`, also for changes that cause no alert.
@@ -128,7 +130,11 @@ package struct IncidentActions {
   private mutating func resume() {
     for record in store?.records ?? [] {
       if let reported = record.reported { filter.remember(record.incident.id, reported) }
+      if !filter.isOpen(record.incident.id), !record.incident.isClosed {
+        patience.resume(record.incident.id, uptime: System.uptime)
+      }
       let keys = Set(receivers.map(\.key))
+
       let told =
         record.receivers ?? (keys.isSuperset(of: record.waiting.keys) ? Array(keys) : Array(record.waiting.keys))
       if !record.incident.isClosed, !keys.isSubset(of: told) { untold[record.incident.id] = keys.subtracting(told) }
@@ -146,23 +152,44 @@ package struct IncidentActions {
 
   // MARK: - Incidents
 
-  package mutating func handle(_ notice: IncidentNotice, report: Report, now: Instant) {
+  package mutating func handle(_ notice: IncidentNotice, in state: LiveState, uptime: Double) {
+    guard let report = state.report else { return }
     if !notice.incident.isClosed { introduce(notice.incident, in: report) }
+    reportWriter?.send(Alert(notice, in: report))
+    let isKnown = filter.isOpen(notice.incident.id)
+    for admitted in patience.admit(notice, isKnown: isKnown, in: state, uptime: uptime) { send(admitted, in: report) }
+    record(notice.incident)
+  }
+
+  /// The uptime at which `releaseSuspicions` is due at the latest; nil if no alert is held back.
+  package var nextRelease: Double? { patience.nextDeadline }
+
+  /// Alerts on trouble that has not passed in time; `uptime` is infinite at the end of the input.
+  package mutating func releaseSuspicions(in state: LiveState, uptime: Double) {
+    guard let report = state.report else { return }
+    for notice in patience.release(in: state, uptime: uptime) {
+      send(notice, in: report)
+      record(notice.incident)
+    }
+  }
+
+  private mutating func send(_ notice: IncidentNotice, in report: Report) {
+    let now = clock()
     var alert = Alert(notice, in: report)
     alert.notedAt = now
-    reportWriter?.send(alert)
-    let age = notice.incident.incident.endedAt.map { now.seconds(since: $0) }
-    if let admitted = filter.admit(alert, age: age) {
-      for receiver in receivers { receiver.sender.send(admitted) }
-    }
-    store?.note(notice.incident, reported: filter.reported(notice.incident.id), to: receivers.map(\.key))
+    guard let admitted = filter.admit(alert, age: alert.incident.endedAt.map { now.seconds(since: $0) }) else { return }
+    for receiver in receivers { receiver.sender.send(admitted) }
+  }
+
+  private func record(_ incident: TrackedIncident) {
+    store?.note(incident, reported: filter.reported(incident.id), to: receivers.map(\.key))
   }
 
   private mutating func introduce(_ incident: TrackedIncident, in report: Report) {
     guard let keys = untold.removeValue(forKey: incident.id), let alert = filter.opening(of: incident, in: report)
     else { return }
     for receiver in receivers where keys.contains(receiver.key) { receiver.sender.send(alert) }
-    store?.note(incident, reported: filter.reported(incident.id), to: receivers.map(\.key))
+    record(incident)
   }
 
   /// Repeats open alerts to receivers that would let them expire.

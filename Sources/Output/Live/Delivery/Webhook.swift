@@ -36,8 +36,18 @@ public struct Webhook: Sendable {
     } catch {
       return .refused("the notice could not be written as JSON: \(error)")
     }
+    let outcome = await post(body, key: alert.key)
+    guard case .delivered = outcome else { return outcome }
+    for (number, resolution) in format.resolutions(besides: alert, secret: secret).enumerated() {
+      let outcome = await post(resolution.line, key: "\(alert.key)-\(number + 1)")
+      guard case .delivered = outcome else { return outcome }
+    }
+    return .delivered
+  }
+
+  private func post(_ body: String, key: String) async -> AlertSender.Outcome {
     do {
-      let end = try await Curl.run(configuration(key: alert.key), body: body, limit: 16 << 20, folder: folder)
+      let end = try await Curl.run(configuration(key: key), body: body, limit: 16 << 20, folder: folder)
       if [429, 503].contains(end.answer?.status),
         let wait = end.output.prefix(8192).lowercased().firstMatch(of: #/retry-after: *([0-9]{1,6})/#)
       {

@@ -23,12 +23,28 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
     }
   }
 
+  /// The further requests that resolve the alerts which an escalation has replaced; PagerDuty takes one event in each.
+  func resolutions(besides alert: Alert, secret: String?) -> [JSONValue] {
+    guard self == .pagerduty else { return [] }
+    let replaced = Set(alert.earlierLevels.map(\.escalation)).subtracting([alert.level.escalation])
+    return replaced.sorted().map { escalation in
+      [
+        "routing_key": .string(secret ?? ""), "event_action": "resolve",
+        "dedup_key": .string(Self.dedupKey(of: alert.id, escalation: escalation)),
+      ]
+    }
+  }
+
+  /// A further trigger under a known key notifies nobody.
+  private static func dedupKey(of id: String, escalation: Int) -> String { escalation > 0 ? "\(id)-\(escalation)" : id }
+
   private func generic(_ alert: Alert) throws -> JSONValue {
     [
       "schema": "failscope.notice/1",
       "action": .string(alert.notice.action.rawValue),
       "id": .string(alert.id),
       "revision": .integer(alert.notice.incident.revision),
+      "escalation": .integer(alert.level.escalation),
       "withdrawn": .boolean(alert.notice.incident.isWithdrawn),
       "report": try JSONValue(encoding: alert.report),
     ]
@@ -37,7 +53,8 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
   /// Uses the id with which the incident was opened, so that later events update the same alert.
   private func pagerduty(_ alert: Alert, routingKey: String) throws -> JSONValue {
     var incident = alert.incident
-    incident.id = alert.id
+    incident.id = Self.dedupKey(of: alert.id, escalation: alert.level.escalation)
+
     return try incident.pagerDutyEvent(in: alert.report, routingKey: routingKey, isOver: alert.isOver)
   }
 
@@ -46,31 +63,31 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
 
   /// In Alertmanager, labels identify an alert, annotations describe it, and `endsAt` in the past resolves it.
   ///
-  /// The severity has to be a label, because routes go by it. If it changes, the alert with the old one is resolved.
+  /// The severity has to be a label, because routes go by it. If a label changes, the old alert is resolved.
   private func alertmanager(_ alert: Alert, _ now: Instant) -> JSONValue {
     let incident = alert.incident
     let start = min(incident.startedAt, now)
     let end = max(start, min(incident.endedAt ?? now, now))
-    func entry(_ severity: Severity, until end: Instant) -> JSONValue {
+    func entry(_ level: AlertLevel, until end: Instant) -> JSONValue {
       [
-        "labels": Self.labels(of: alert, severity),
+        "labels": Self.labels(of: alert, level),
         "annotations": Self.annotations(of: incident, step: alert.firstStep),
         "startsAt": .string(start.rfc3339),
         "endsAt": .string(end.rfc3339),
       ]
     }
-    let current = entry(incident.severity, until: alert.isOver ? end : now.advanced(bySeconds: Self.alertLifetime))
-    let earlier = alert.isReminder ? [] : alert.earlierSeverities
+    let current = entry(alert.level, until: alert.isOver ? end : now.advanced(bySeconds: Self.alertLifetime))
+    let earlier = alert.isReminder ? [] : alert.earlierLevels
     return .array([current] + earlier.map { entry($0, until: alert.isOver ? end : now) })
   }
 
-  private static func labels(of alert: Alert, _ severity: Severity) -> JSONValue {
-    [
-      "alertname": "FailscopeIncident",
-      "incident": .string(alert.id),
-      "cluster": .string(alert.cluster ?? ""),
-      "severity": .string(severity.rawValue),
-    ]
+  private static func labels(of alert: Alert, _ level: AlertLevel) -> JSONValue {
+    let labels: [(String, String)] =
+      [
+        ("alertname", "FailscopeIncident"), ("incident", alert.id), ("cluster", alert.cluster ?? ""),
+        ("severity", level.severity.rawValue),
+      ] + (level.escalation > 0 ? [("escalation", String(level.escalation))] : [])
+    return .object(labels.map { JSONMember($0, .string($1)) })
   }
 
   private static func annotations(of incident: Incident, step: Remedy?) -> JSONValue {

@@ -121,7 +121,11 @@ struct TailRun: ~Copyable {
   }
 
   private mutating func finishActions() {
-    if inputs.isFinished { act(on: gate.releaseAll()) }
+    if inputs.isFinished {
+      act(on: gate.releaseAll())
+      actions.releaseSuspicions(in: analysis.state, uptime: .infinity)
+    }
+
     actions.finish(isComplete: inputs.isFinished)
     storage.bundles?.finish()
     storage.journal?.finish()
@@ -129,7 +133,8 @@ struct TailRun: ~Copyable {
 
   /// Handles whatever is ready; true if the run should end.
   private mutating func step() throws -> Bool {
-    let pause = analysis.nextPass.map { min(Self.longestSleep, max(0, $0 - System.uptime)) } ?? Self.longestSleep
+    let due = [analysis.nextPass, held == nil ? actions.nextRelease : nil].compactMap(\.self).min()
+    let pause = due.map { min(Self.longestSleep, max(0, $0 - System.uptime)) } ?? Self.longestSleep
     // If analyses cannot keep up, lines wait in the pipe or file instead of in memory.
     let isReading = !analysis.isFull
     let ready = System.wait(
@@ -155,6 +160,7 @@ struct TailRun: ~Copyable {
     }
     try advancePass()
     analysis.note(now: System.now, uptime: uptime)
+    if held == nil { actions.releaseSuspicions(in: analysis.state, uptime: uptime) }
     doHousekeeping(uptime)
     if let screen = output.screen, screen.handleKeys(ready: ready, state: analysis.state) { return true }
     printWarnings()
@@ -205,9 +211,8 @@ struct TailRun: ~Copyable {
   }
 
   private mutating func act(on notices: [IncidentNotice]) {
-    guard let report = analysis.state.report else { return }
     for notice in notices {
-      actions.handle(notice, report: report, now: System.now)
+      actions.handle(notice, in: analysis.state, uptime: System.uptime)
       storage.bundles?.note(notice.incident, uptime: System.uptime)
     }
   }
