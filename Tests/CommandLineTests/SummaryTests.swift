@@ -24,7 +24,7 @@ struct SummaryTests {
   func everyFormTellsTheSameStory(form: String) throws {
     let text = try failscope("samples/seed-rejoin-failed --format \(form)").output
     for words in [
-      "pg1 does not start", "routing outage", "has diverged", "reinit postgres-cluster pg1", "destroys",
+      "pg1 does not start", "has no server", "has diverged", "reinit postgres-cluster pg1", "destroys",
     ] {
       #expect(text.contains(words), "\(words)")
     }
