@@ -15,6 +15,8 @@ struct Moment {
   var text: String
   var weight = Weight.turn
   var phase: Phase?
+  /// Whether it tells that a member has diverged, which the state and the steps tell as well.
+  var isOfSplit = false
 
   /// Orders pasted lines, which share one instant.
   var line = 0
@@ -244,6 +246,7 @@ struct MomentFinder {
             + (fails ? ", does not start" : isRewoundAtOnce(finding.member) ? ", is rewound" : ""),
           .turn
         )
+        split?.isOfSplit = true
         split?.phase = incident.phases.first {
           $0.name == .timelineSplit && $0.member == finding.member
             && (finding.evidence.first?.at ?? $0.from).seconds(since: $0.from) > -Self.instant

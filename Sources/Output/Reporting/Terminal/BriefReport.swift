@@ -10,7 +10,7 @@ struct BriefReport {
 
   /// What a screen gives up until it fits, in this order; `--full` has all of it.
   private enum Cut: Comparable, CaseIterable {
-    case nothing, quotes, pastIncidents, asides, reasons, details, waits, openIncidents, footer
+    case nothing, quotes, pastIncidents, asides, reasons, details, waits, openIncidents, splits, footer
   }
 
   private static let mostRows = 32
@@ -195,7 +195,7 @@ struct BriefReport {
       } else if report.incidents.count == 1 || report.chosenIncident != nil {
         page.paragraph(title(of: main), style: main.style)
       }
-      page.moments(of: main, withDetails: cut < .details)
+      page.moments(of: main) { (cut < .details || $0.weight > .detail) && (cut < .splits || !$0.isOfSplit) }
     } else if report.bearing == nil, report.steps.isEmpty {
       let isUnknown = report.verdict.status == .unknown
       page.paragraph(report.input.periodText + (isUnknown ? " \(report.input.linesText)." : ""))

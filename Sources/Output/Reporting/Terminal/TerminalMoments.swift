@@ -7,9 +7,8 @@ private let minTextColumns = 28
 
 extension TerminalPage {
   /// The short timeline: a row for each moment, with its phase as a bar over the time of the outage.
-  mutating func moments(of summary: IncidentSummary, withDetails: Bool) {
-    let shown = zip(summary.moments, summary.timeline.rows).filter { moment, _ in withDetails || moment.weight > .detail
-    }
+  mutating func moments(of summary: IncidentSummary, where isShown: (Moment) -> Bool) {
+    let shown = zip(summary.moments, summary.timeline.rows).filter { moment, _ in isShown(moment) }
     let rows = shown.map(\.1)
     let widths = (0..<2).map { column in rows.map { visible($0[column], limit: 200).width }.max() ?? 0 }
     let labels = rows.map { visible($0[2], limit: 200).width + 1 + $0[3].count }.max() ?? 0
