@@ -8,6 +8,10 @@ extension IncidentFacts {
   }
 
   private var endOfClientsGrace: Instant? {
+    // The report leaves out what fails before the first use of a new cluster.
+    if observations.startup?.contains(start) == true, observations.clients.writesSucceeded.last(upTo: start) == nil {
+      return start + ProxyTime.reconnection
+    }
     guard !draft.hasFailuresOfIncident else { return nil }
     return draft.disturbances.filter { $0.window.to == nil }.map { $0.start + ClientTime.timeout }.min()
   }
