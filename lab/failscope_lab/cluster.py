@@ -3,6 +3,7 @@ import fcntl
 import os
 import shutil
 import subprocess
+import threading
 from pathlib import Path
 
 from . import box as boxes
@@ -30,6 +31,8 @@ class Cluster:
         self.boxes = {}
         self.names = None
         self.exits = []
+        # One thread may start a box whose end another one is still clearing away.
+        self.life = threading.Lock()
         self.lock = None
 
     # Folders and files
@@ -184,9 +187,10 @@ class Cluster:
 
     def start(self, service):
         """Starts one box: its interface is up and its name known before its program runs."""
-        self.network.interface(service, up=True)
-        self.names.addresses[service] = self.options.address(service)
-        self.boxes[service].start()
+        with self.life:
+            self.network.interface(service, up=True)
+            self.names.addresses[service] = self.options.address(service)
+            self.boxes[service].start()
 
     def stop(self, service, grace=10):
         self.boxes[service].stop(grace)
@@ -196,7 +200,8 @@ class Cluster:
 
     def notice_exits(self):
         """Takes link and name away from every box that has ended."""
-        boxes.watch(self.boxes.values(), self.left)
+        with self.life:
+            boxes.watch(self.boxes.values(), self.left)
 
     def left(self, service, code):
         self.exits.append((service, code))

@@ -41,6 +41,7 @@ class Shop(Lab):
         # The observer's probes would be most of the load.
         self.view.stop()
         self.sql(PRIMARY, SCHEMA)
+        self.until(lambda: self.has_logged("WRITE: ID=2"), "writes of the monitor")
 
     def dial(self, service: str, port: int) -> socket.socket:
         handle = self.cluster.network.socket("observer", kind=socket.SOCK_STREAM)
