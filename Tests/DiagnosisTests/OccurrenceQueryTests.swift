@@ -25,7 +25,7 @@ struct OccurrenceQueryTests {
       default: "\(time) pg3 server.ready"
       }
     }.joined(separator: "\n")
-  ).observations
+  ).observations.log
 
   private static let questions: [[EventKind]] = [
     [.agentHeartbeat], [.serverReady, .agentHeartbeat, .replicationConnectFailed], [.clientWriteSucceeded],

@@ -204,7 +204,11 @@ struct PartialLogTests {
       10:00:22.000 all agent.heartbeat name=pg2 role=leader
       """
     )
-    let owners = log.observations.occurrences.of(.serverShutdownRequested, .serverReadyReadOnly, .promotionRequested)
+    let owners = log.observations.log.occurrences.of(
+      .serverShutdownRequested,
+      .serverReadyReadOnly,
+      .promotionRequested
+    )
     #expect(owners.map(\.member) == ["pg2", "pg1", "pg2"])
   }
 }

@@ -43,7 +43,7 @@ struct StoryWordsTests {
     ]
   )
   func optionalParts(line: String, sentence: String) throws {
-    let occurrence = try #require(Transcript(line).observations.occurrences.all.first)
+    let occurrence = try #require(Transcript(line).observations.log.occurrences.all.first)
     #expect(StoryWords.sentence(for: occurrence) == sentence)
   }
 

@@ -215,9 +215,9 @@ struct AdviceContextTests {
       var log = failover()
       log.add("pgbouncer", .pooler, .poolerPaused, [.action: "PAUSE"])
       log.beat(leader: "pg2", rounds: 1)
-      #expect(log.observations.openPause != nil)
+      #expect(log.observations.conditions.openPause != nil)
       log.add("pgbouncer", end == .poolerResumed ? .pooler : .client, end)
-      #expect(log.observations.openPause == nil)
+      #expect(log.observations.conditions.openPause == nil)
     }
   }
 

@@ -79,7 +79,7 @@ struct CommandPlaceTests {
     var context = AdviceContext(observations: log.observations)
     #expect(CommandWriter(context: context).dueCheck?.text == check)
     (context.origin.access.check, context.present) = (
-      ["--compose", "--", "-f", "a b.yml"], Present(at: log.observations.lastAt)
+      ["--compose", "--", "-f", "a b.yml"], Present(at: log.observations.log.lastAt)
     )
     #expect(CommandWriter(context: context).check?.text == "failscope check --compose -- -f 'a b.yml'")
     #expect(CommandWriter(context: context).dueCheck == nil)

@@ -90,7 +90,7 @@ struct ClusterAnalysis {
     return log.incidents.first { incident in
       incident.startedAt < instant
         && (incident.endedAt.map { $0 > instant } ?? true
-          || incident.losses.contains { log.observations.isHeard($0.member) })
+          || incident.losses.contains { log.log.isHeard($0.member) })
     }?.startedAt
   }
 

@@ -42,7 +42,7 @@ struct DraftReport {
 
   /// Lines without a time stand at the end of the log, but may tell of any of its stretches.
   private func addUndated(to report: inout Report) {
-    let isWhole = since == nil && log.observations.firstAt.isDated
+    let isWhole = since == nil && log.log.firstAt.isDated
     let incident = isWhole ? log.undatedIncident(besides: report.incidents, in: report.cluster.name) : nil
     if let incident { report.incidents.insert(incident, at: 0) }
     let told = Set(incident?.timeline ?? [])

@@ -38,7 +38,7 @@ struct InputDescription {
       path: source.path,
       framing: source.framing.rawValue,
       components: tally.components.map { components[$0].name },
-      member: observations.directory.member(lookedForIn: SourceID(index)),
+      member: observations.log.directory.member(lookedForIn: SourceID(index)),
       lines: tally.lines,
       recognisedLines: tally.recognizedLines,
       events: tally.events,
@@ -46,7 +46,7 @@ struct InputDescription {
       lastAt: sightings.last,
       clock: clock ?? SourceClock(zone: "UTC", zoneFrom: .assumed, offsetFrom: .assumed)
     )
-    described.client = observations.client(SourceID(index))
+    described.client = observations.tracks.client(SourceID(index))
     return described
   }
 

@@ -144,9 +144,9 @@ extension Pipeline {
 
   private func notableLines(of log: CorrelatedLog, in counts: ReportMaterial) -> NotableLines {
     let words = TroubleWords(
-      manager: log.observations.manager,
+      manager: log.tracks.manager,
       version: options.correlation.patroniVersion,
-      leader: log.observations.leadership.terms.last?.member,
+      leader: log.tracks.leadership.terms.last?.member,
       meaning: catalogue.meaning
     )
     let hasProse = (counts.post?.count(of: .prose) ?? 0) > 0
@@ -156,9 +156,9 @@ extension Pipeline {
   private func report(on log: CorrelatedLog, _ lines: NotableLines, _ described: Input) -> Report {
     var input = described
 
-    input.warnings += [log.orderWarning, log.observations.gapWarning, log.observations.directory.limitWarning]
+    input.warnings += [log.orderWarning, log.tracks.gapWarning, log.log.directory.limitWarning]
       .compactMap(\.self)
-    if log.needsTimes, let hint = log.observations.timesWarning {
+    if log.needsTimes, let hint = log.tracks.timesWarning {
       input.warnings.insert(hint, at: material.complaints.count)
     }
     var report = Report(

@@ -1,7 +1,7 @@
 public import Model
 
 /// The result of correlation; remedies and the description of the input are added later.
-public struct CorrelatedLog: Sendable {
+public struct CorrelatedLog: Sendable, ReadsObservations {
   public let observations: Observations
   package let writes: WritesTrack
   /// The facts of each incident, in the order of `incidents`.
@@ -36,7 +36,7 @@ public struct CorrelatedLog: Sendable {
   ) {
     let stages = DiagnosisStages(observations: observations, options: options, whole: whole)
     self.observations = observations
-    let landmarks = observations.landmarks
+    let landmarks = observations.landmarkFinder.landmarks
     (writes, facts) = stages.episodes(with: landmarks)
     settings = SettingsReader(observations: observations, incidents: facts).settings()
     let end = stages.endState(with: writes)
@@ -58,7 +58,7 @@ public struct CorrelatedLog: Sendable {
     rowsOutsideIncidents = story.rows(outside: facts.map(\.window))
     undatedRows = story.undatedRows
 
-    let lines = TroubleReader(observations, version: options.patroniVersion)
+    let lines = TroubleReader(observations.context, version: options.patroniVersion)
     risks = stages.risks(in: lines, besides: incidents, facts, writes: writes)
     let found = LogFindings(observations: observations, incidents: facts, writes: writes.atEnd, options: options)
       .findings(beside: risks)
@@ -91,7 +91,7 @@ extension CorrelatedLog {
 
   /// Nil unless the printed times put a change of the leader into an impossible order.
   package var orderWarning: String? {
-    DualPrimaryReader(observations: observations).orderWarning(among: facts.flatMap(\.draft.changes))
+    DualPrimaryReader(changes: observations.changes).orderWarning(among: facts.flatMap(\.draft.changes))
   }
 
   /// Whether writes may have failed for longer than the lines with times show.
@@ -100,7 +100,7 @@ extension CorrelatedLog {
       let outages = incident.impact.writeOutages
       return outages.isEmpty ? incident.newPrimary != nil : outages.contains { $0.observedBy != .client }
     }
-    return isVague || observations.untimedClientFailure != nil || observations.lostEntrance != nil
+    return isVague || conditions.untimedClientFailure != nil || conditions.lostEntrance != nil
       || undatedIncident(besides: incidents, in: nil) != nil
   }
 }

@@ -1,7 +1,7 @@
 import Model
 
 /// The stages of `CorrelatedLog.init`, in its order; each also applies what the cluster has answered to `check`.
-struct DiagnosisStages {
+struct DiagnosisStages: ReadsObservations {
   let observations: Observations
   let options: CorrelationOptions
   let whole: LogSummary
@@ -11,7 +11,7 @@ struct DiagnosisStages {
   /// When writes failed, and which disturbances make up one incident.
   func episodes(with landmarks: [Landmark]) -> (writes: WritesTrack, facts: [IncidentFacts]) {
     let disturbances = observations.disturbances
-    let writes = WritesTrack(observations, disturbances: disturbances)
+    let writes = WritesTrack(observations.openOutages, disturbances: disturbances)
     let singles = Segmentation(observations: observations, writes: writes, quietPeriod: options.quietPeriod)
       .drafts(from: disturbances)
     let drafts = Recurrence(observations: observations, precedents: options.precedents).joined(singles)
@@ -29,7 +29,7 @@ struct DiagnosisStages {
   func endState(with writes: WritesTrack) -> EndState? {
     let logged = observations.endState(with: writes)
     guard let present else { return logged }
-    var end = logged ?? EndState(agentName: observations.agentName)
+    var end = logged ?? EndState(agentName: tracks.agentName)
     end.learn(present)
     return end
   }
@@ -81,12 +81,12 @@ struct DiagnosisStages {
       if let present, span.end == nil, present.isOver(span) == true { span.end = max(present.at, span.latest) }
       return span
     }
-    let rounds = RiskReader(observations, lines, besides: incidents).rounds(after: options.earlierRisks)
-    let series = RiskSeries(until: observations.lastAt) { zip(incidents, facts).contains(where: $0.isPart) }
+    let rounds = RiskReader(observations.context, lines, besides: incidents).rounds(after: options.earlierRisks)
+    let series = RiskSeries(until: log.lastAt) { zip(incidents, facts).contains(where: $0.isPart) }
     return series.joined(rounds.map(answered)).map { joined in
       var span = answered(joined)
       let isPasted =
-        observations.isExcerpt && writes.atEnd != .work && observations.lastAt < span.began + Horizon.series
+        silences.isExcerpt && writes.atEnd != .work && log.lastAt < span.began + Horizon.series
       span.isIncident = span.earlier != nil || span.isIncident && span.began.isDated && !isPasted
       return span
     }
@@ -124,7 +124,7 @@ struct DiagnosisStages {
     grounds.risks = risks.filter { $0.isIncident && $0.end == nil && present?.isOver($0) == nil }.map(\.reservation)
     grounds.calm = observations.calm
     grounds.refusal = observations.refusedHandover
-    grounds.foreignServices = observations.foreignServices
+    grounds.foreignServices = log.foreignServices
     return grounds
   }
 
@@ -199,8 +199,8 @@ struct DiagnosisStages {
     guard !incidents.contains(where: { $0.status == .ongoing }) else { return [] }
     let open = incidents.filter { $0.status == .degraded }
     let withHosts = open.compactMap { facts in
-      facts.subject.flatMap { facts.observations.lostDCSMember(beside: $0, at: facts.start) }.map {
-        facts.observations.evidence($0.by)
+      facts.subject.flatMap { facts.tracks.lostDCSMember(beside: $0, at: facts.start) }.map {
+        facts.tracks.evidence($0.by)
       }
     }
     let cited = Set(withHosts + findings.filter { $0.code != .missingSource }.flatMap(\.evidence))

@@ -79,7 +79,7 @@ extension IncidentOutlook {
       newPrimary: facts.newPrimary,
       interimLeaders: incident.interimNames,
       lostMembers: Self.lostMembers(facts),
-      healedMembers: Set(facts.directory.members.filter { incident.status == .resolved || facts.isBack($0) }),
+      healedMembers: Set(facts.log.directory.members.filter { incident.status == .resolved || facts.isBack($0) }),
       isSplitHarmless: findings.first { $0.code == .timelineSplit }?.severity == .info,
       exitCodes: Self.exitCodes(facts),
       standbysWithoutWAL: Self.standbysWithoutWAL(facts, findings),
@@ -88,11 +88,11 @@ extension IncidentOutlook {
       refusal: facts.refusal?.reason,
       recreator: facts.recreation?.member,
       vetoed: facts.episode(.failedPromotion).flatMap {
-        facts.observations.isOpen($0) && $0.last.reason == .prePromote && facts.status == .ongoing
+        facts.tracks.isOpen($0) && $0.last.reason == .prePromote && facts.status == .ongoing
           ? $0.last.member : nil
       },
       hasOwnLimit: refused?.evidence.allSatisfy { $0.shows(.ownLimit) } ?? false,
-      isPoolerFull: refused?.trouble == .poolerRefusal,
+      isPoolerFull: facts.tracks.shows(.poolerRefusal, refused?.first),
       failingDisk: facts.episode(.failingDisk, of: facts.subject)?.told(by: .server, .agent)?.member,
       unresolvedHost: facts.episode(.unresolvedName).flatMap {
         $0.first[.host] ?? $0.first[.member] ?? $0.named(.host).first
@@ -101,7 +101,7 @@ extension IncidentOutlook {
       restoreFailure: facts.failedRestore?.reason,
       frozen: incident.rootCause.code == .patroniStalled ? incident.rootCause.member : facts.frozenLeader,
       isCopyTargetInUse: facts.has(.occupiedCopyTarget),
-      restartingLeader: facts.restartingLeader,
+      restartingLeader: facts.conditions.restartingLeader,
       areClientsAnswered: facts.areClientsAnswered,
       isCrashLoop: facts.episode(.crashRestart, of: facts.subject)?.atLeast(3) != nil,
       crashSignal: facts.episode(.crash, of: facts.subject)?.named(.signal).last
@@ -128,15 +128,15 @@ extension IncidentOutlook {
 
   /// A container often ends shortly before the first line that shows the loss.
   private static func exitCodes(_ facts: IncidentFacts) -> [String: Int] {
-    let span = Window(from: facts.start.advanced(bySeconds: -facts.timing.ttl), to: facts.window.to)
-    return facts.directory.members.reduce(into: [:]) { codes, member in
+    let span = Window(from: facts.start.advanced(bySeconds: -facts.tracks.timing.ttl), to: facts.window.to)
+    return facts.log.directory.members.reduce(into: [:]) { codes, member in
       codes[member] = facts.episode(.exit, of: member, in: span).flatMap { $0.last[.code] ?? $0.named(.code).last }
         .flatMap { Int($0) }
     }
   }
 
   private static func startErrors(_ facts: IncidentFacts) -> [String: String] {
-    facts.directory.members.reduce(into: [:]) { errors, member in
+    facts.log.directory.members.reduce(into: [:]) { errors, member in
       let failure =
         facts.episode(.failedBootstrap, of: member)?.explained
         ?? facts.episode(.failedAgentStart, of: member)?.explained
@@ -154,7 +154,7 @@ extension IncidentOutlook {
 
   private static func hasOnlyWaits(_ facts: IncidentFacts) -> Bool {
     facts.episode(.poolerRefusal)?.reasons == [.waitTimeout]
-      && facts.poolers.failedAttempts.within(facts.window).isEmpty && !facts.has(.failedPoolerLogin)
+      && facts.tracks.poolers.failedAttempts.within(facts.window).isEmpty && !facts.has(.failedPoolerLogin)
   }
 
   /// Members that failed in the incident, including a primary that was not replaced.

@@ -32,7 +32,7 @@ package struct Planner {
     let own = log.incidents.indices.filter { log.incidents[$0].status != .resolved || $0 == log.incidents.count - 1 }
     incidents = left + own.map { IncidentOutlook(log.incidents[$0], facts: log.facts[$0]) }
     var advice = Advice(atEndOf: incidents, besides: log.findings, end: end, context)
-    advice.lockWait = log.lockWait.flatMap { $0.phase.to == nil && log.observations.lastAt < $0.expiresAt ? $0 : nil }
+    advice.lockWait = log.lockWait.flatMap { $0.phase.to == nil && log.log.lastAt < $0.expiresAt ? $0 : nil }
     advice.isLossFresh = log.isLossFresh
     advice.assurance = Assurance(of: report, end: end)
     (self.advice, self.lines) = (advice, lines)

@@ -4,10 +4,10 @@ extension IncidentFacts {
   /// The kernel reports a task only when it has hung for two minutes.
   var onset: Window {
     Window(
-      from: start - observations.timing.ttl * 2,
+      from: start - tracks.timing.ttl * 2,
       to: min(
         start + RuntimeTime.hungTask,
-        (draft.serviceEnd ?? start + RuntimeTime.hungTask) + observations.timing.ttl
+        (draft.serviceEnd ?? start + RuntimeTime.hungTask) + tracks.timing.ttl
       )
     )
   }
@@ -28,10 +28,10 @@ extension RootCauseReader {
     var cause = cause
     for case let reason? in own?.reasons.prefix(2) ?? [] {
       guard let line = own?.because(reason)?.first, let words = Self.hostWords[reason],
-        !cause.evidence.contains(facts.observations.evidence(line))
+        !cause.evidence.contains(facts.tracks.evidence(line))
       else { continue }
-      cause.explanation += " At the same time, \(line.member ?? facts.observations.name(of: line.source)) \(words)."
-      cause.evidence.append(facts.observations.evidence(line))
+      cause.explanation += " At the same time, \(line.member ?? facts.log.name(of: line.source)) \(words)."
+      cause.evidence.append(facts.tracks.evidence(line))
     }
     return cause
   }

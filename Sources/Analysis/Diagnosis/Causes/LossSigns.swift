@@ -21,7 +21,7 @@ struct LossSigns {
       until: facts.window.to,
       change: change,
       among: facts.draft.disturbances,
-      facts.observations
+      facts.changes
     )
   }
 }

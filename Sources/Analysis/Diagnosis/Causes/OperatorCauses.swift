@@ -34,7 +34,7 @@ extension RootCauseReader {
 
   /// No service is the cause of the others' end.
   func cause(ofStackStop stop: Disturbance) -> Hypothesis {
-    let isLogged = stop.evidence.contains { $0.marks(.shutdown) || facts.observations.shows(.exit, $0) }
+    let isLogged = stop.evidence.contains { Sign.shutdown.fits($0) || facts.tracks.shows(.exit, $0) }
     let isOfHosts = facts.subject.map { LossSigns(of: $0, facts: facts).loss.isHost } == true
     let code: RootCauseCode = !isOfHosts ? .containerStopped : isLogged ? .patroniStopped : .hostLost
     let all = "All members" + (stop.evidence.last?.role == .dcs ? " and the DCS" : "")
@@ -59,7 +59,7 @@ extension RootCauseReader {
     var cause = Hypothesis(.operatorFailover, member: member, component: "postgresql")
     cause.support(0.6, by: [facts.first(.promotion, of: member)]) {
       "\(member) received a promote request without the leader lock, so the request did not come from "
-        + "\(facts.agentName)."
+        + "\(facts.tracks.agentName)."
     }
     return cause
   }
@@ -68,9 +68,9 @@ extension RootCauseReader {
     guard let change = facts.draft.changes.first, let request = change.request else { return nil }
     let isFailover = request.action == .failover
     let code: RootCauseCode = isFailover ? .operatorFailover : .operatorSwitchover
-    var cause = Hypothesis(code, member: change.oldPrimary, component: facts.manager.component)
+    var cause = Hypothesis(code, member: change.oldPrimary, component: facts.tracks.manager.component)
     cause.support(0.95, by: [request]) {
-      "Someone asked \(facts.agentName) for a \(isFailover ? "manual failover" : "switchover")."
+      "Someone asked \(facts.tracks.agentName) for a \(isFailover ? "manual failover" : "switchover")."
     }
     cause.support(0.5, by: [facts.first(.handover)]) {
       "\(change.oldPrimary) stepped down as requested."
@@ -80,15 +80,15 @@ extension RootCauseReader {
 
   /// The leader stepped down on request, but no other member stayed the leader in its place.
   private var failedHandover: Hypothesis? {
-    let near = Window(from: facts.start - facts.timing.lateRound, to: facts.start + Slack.report)
+    let near = Window(from: facts.start - facts.tracks.timing.lateRound, to: facts.start + Slack.report)
     guard facts.change?.request == nil, let old = facts.oldPrimary,
       let step = facts.first(.handover, of: old, in: near)
     else { return nil }
-    let request = facts.last(.request, in: Window(from: step.at - facts.timing.handover, to: step.at))
+    let request = facts.last(.request, in: Window(from: step.at - facts.tracks.timing.handover, to: step.at))
     let isFailover = request?.action == .failover
     let code: RootCauseCode = isFailover ? .operatorFailover : .operatorSwitchover
-    var cause = Hypothesis(code, member: old, component: facts.manager.component)
-    let stuck = facts.observations.openHandover(of: old).flatMap { $0.at > step.at + ServerTime.restart ? $0 : nil }
+    var cause = Hypothesis(code, member: old, component: facts.tracks.manager.component)
+    let stuck = facts.conditions.openHandover(of: old).flatMap { $0.at > step.at + ServerTime.restart ? $0 : nil }
     cause.support(0.9, by: [request, step, stuck]) {
       stuck != nil
         ? "\(old) began to step down on request, but PostgreSQL has not shut down, and \(old) keeps the leader lock."
@@ -99,25 +99,28 @@ extension RootCauseReader {
   }
 
   private var restart: Hypothesis? {
-    let window = Window(from: facts.start - facts.timing.ttl, to: facts.start + facts.timing.round)
+    let window = Window(from: facts.start - facts.tracks.timing.ttl, to: facts.start + facts.tracks.timing.round)
     let request =
       facts.first(.restartOrder, of: facts.subject, in: window)
       ?? facts.first(.restartOrder, in: window).flatMap { $0.role == .operation || $0.member == nil ? $0 : nil }
     guard facts.change == nil, let member = request?.member ?? facts.subject else { return nil }
-    var cause = Hypothesis(.operatorRestart, member: member, component: facts.manager.component)
+    var cause = Hypothesis(.operatorRestart, member: member, component: facts.tracks.manager.component)
     cause.support(0.9, by: [request]) { "A restart of \(member) was requested just before." }
     let renewal = facts.first(.restartUnderLock, of: member, in: window)
-    cause.support(0.5, by: request == nil ? [renewal] : []) { "\(facts.agentName) restarted \(member) on request." }
+    cause.support(0.5, by: request == nil ? [renewal] : []) {
+      "\(facts.tracks.agentName) restarted \(member) on request."
+    }
     cause.support(0.9, by: [facts.stepToStandby]) {
       let restarted = facts.draft.endsAsStandby ? "restarted" : "began to restart"
-      return "Someone made the cluster a standby cluster, so \(facts.agentName) \(restarted) \(member) as a standby."
+      return
+        "Someone made the cluster a standby cluster, so \(facts.tracks.agentName) \(restarted) \(member) as a standby."
     }
     let signs = LossSigns(of: member, facts: facts)
     let start = facts.first(.start, of: member)
     // Patroni does not log a restart that patronictl requests.
     let isRestarted = request == nil && start != nil && signs.loss.isAlive && signs.loss.serverFoundDown == nil
     cause.support(0.6, by: isRestarted ? [signs.loss.unorderedShutdown] : []) {
-      "PostgreSQL on \(member) was shut down and started again at once, and \(facts.agentName), which kept running, "
+      "PostgreSQL on \(member) was shut down and started again at once, and \(facts.tracks.agentName), which kept running, "
         + "never found it stopped: someone restarted it."
     }
     if request == nil { signs.supportStopByHand(&cause) }
@@ -126,7 +129,7 @@ extension RootCauseReader {
 
   private var stoppedByHand: Hypothesis? {
     guard let member = facts.subject else { return nil }
-    var cause = Hypothesis(.operatorRestart, member: member, component: facts.manager.component)
+    var cause = Hypothesis(.operatorRestart, member: member, component: facts.tracks.manager.component)
     LossSigns(of: member, facts: facts).supportStopByHand(&cause)
     return cause
   }
@@ -141,7 +144,7 @@ extension LossSigns {
     }
     cause.support(0.75, by: [stop, found]) {
       "Somebody stopped PostgreSQL on \(member)\(stop[.mode].map { " (\($0) shutdown)" } ?? ""); the request did not "
-        + "come from \(facts.agentName), which found it stopped."
+        + "come from \(facts.tracks.agentName), which found it stopped."
     }
   }
 }

@@ -75,27 +75,27 @@ extension RootCauseReader {
 extension LossSigns {
   var causes: [Hypothesis] {
     // Only Patroni loses the lead when it stops while its server runs on.
-    let ofAgent = facts.manager.hasLock ? [patroniStalled, patroniStopped] : []
+    let ofAgent = facts.tracks.manager.hasLock ? [patroniStalled, patroniStopped] : []
     return [containerStopped, hostLost, outOfMemory, postmasterCrash, backendCrash] + ofAgent
       + [dataLost, postgresStalled]
   }
 
-  private var agentOnMember: String { "\(facts.agentName) on \(member)" }
+  private var agentOnMember: String { "\(facts.tracks.agentName) on \(member)" }
   private var host: Episode? { facts.episode(.hostEvent, of: member, in: facts.onset) }
 
-  private var hasServerLog: Bool { facts.servers[member]?.hasServerLog == true }
+  private var hasServerLog: Bool { facts.tracks.servers[member]?.hasServerLog == true }
 
   /// A write that the server confirmed when its silent agent was long overdue.
   private var lateWrite: Occurrence? {
-    guard let agent = facts.agents[member], agent.pace.isObserved, member == facts.oldPrimary,
-      let last = agent.lastSign(upTo: loss.change?.acquiredAt ?? facts.lastAt), loss.wentSilent
+    guard let agent = facts.tracks.agents[member], agent.pace.isObserved, member == facts.oldPrimary,
+      let last = agent.lastSign(upTo: loss.change?.acquiredAt ?? facts.log.lastAt), loss.wentSilent
     else { return nil }
     let overdue = Window(
       from: last.at + agent.pace.round + Slack.step,
       to: loss.change?.acquiredAt ?? facts.draft.outages.first?.at ?? last.at
     )
-    let commit = loss.change.flatMap { facts.observations.lastCommit(of: member, replacedAt: $0.acquiredAt) }
-    return facts.clients.writesSucceeded.within(overdue).first
+    let commit = loss.change.flatMap { facts.tracks.lastCommit(of: member, replacedAt: $0.acquiredAt) }
+    return facts.tracks.clients.writesSucceeded.within(overdue).first
       ?? commit.flatMap { overdue.contains($0.at) ? $0.by : nil }
   }
 
@@ -120,7 +120,7 @@ extension LossSigns {
       cause.support(0.85, by: [removal]) { "\(member)'s pod was deleted: \(why)." }
     }
     // Without the agent's log, the request may still have come from it.
-    let hasAgentLines = facts.agents[member]?.isHeard == true
+    let hasAgentLines = facts.tracks.agents[member]?.isHeard == true
     cause.support(hasAgentLines ? 0.55 : 0.4, by: [loss.unorderedShutdown]) {
       loss.unorderedShutdown?.mode == .immediate
         ? "PostgreSQL on \(member) was told to stop at once (immediate shutdown)."
@@ -144,10 +144,10 @@ extension LossSigns {
       "\(agentOnMember) was still running and found PostgreSQL stopped."
     }
     cause.refute(0.8, if: loss.agentExit != nil) {
-      "The service of \(facts.agentName) failed, and no line shows a stopped container."
+      "The service of \(facts.tracks.agentName) failed, and no line shows a stopped container."
     }
     cause.refute(0.7, if: loss.agentExit == nil && loss.exit == nil && loss.agentStopping != nil) {
-      "The service of \(facts.agentName) was stopped, and no line shows a stopped container."
+      "The service of \(facts.tracks.agentName) was stopped, and no line shows a stopped container."
     }
     cause.refute(0.5, if: loss.isHost && loss.exit == nil) {
       "The log comes from a host, and no line shows a stopped container."
@@ -158,7 +158,7 @@ extension LossSigns {
   private var hostLost: Hypothesis {
     var cause = Hypothesis(.hostLost, member: member, component: "host")
     // A frozen agent's queue of connections fills up, and then its port times out like that of a lost host.
-    let isAgentOnly = facts.observations.shows(.peerTimeout, loss.unreachable)
+    let isAgentOnly = facts.tracks.shows(.peerTimeout, loss.unreachable)
     cause.support(isAgentOnly ? 0.25 : 0.35, by: [loss.unreachable]) {
       "The others could no longer reach \(isAgentOnly ? agentOnMember : "it")."
     }
@@ -169,13 +169,13 @@ extension LossSigns {
     cause.support(0.6, from: host?.because(.machinePaused)) { _ in
       "The machine of \(member) had been paused, as its clock shows."
     }
-    let neighbour = facts.observations.lostDCSMember(beside: member, at: loss.change?.faultAt ?? facts.start)?.by
+    let neighbour = facts.tracks.lostDCSMember(beside: member, at: loss.change?.faultAt ?? facts.start)?.by
     cause.support(0.5, by: [neighbour].filter { $0?[.peer] != nil }) {
       "\(member) and the member of the DCS on its host were lost at the same time."
     }
     cause.support(0.6, by: [loss.boot]) { "The host of \(member) was rebooted." }
     let freeze = loss.silence.flatMap { $0.extent == .wholeMember && $0.hasResumed ? $0.window : nil }
-    cause.support(0.75, by: [freeze.flatMap { facts.agents[member]?.lastSign(upTo: $0.from) }]) {
+    cause.support(0.75, by: [freeze.flatMap { facts.tracks.agents[member]?.lastSign(upTo: $0.from) }]) {
       "The host of \(member) stood still\(freeze?.lengthText ?? ""): all its logs stop, and go on without a restart."
     }
     if freeze == nil, loss.boot == nil, host?.because(.machinePaused) == nil {
@@ -187,7 +187,7 @@ extension LossSigns {
       "The container runtime still reported that the container of \(loss.exit?[.name] ?? member) stopped."
     }
     cause.refute(0.8, if: loss.agentExit != nil) {
-      "The host's service manager still reported that \(facts.agentName) stopped."
+      "The host's service manager still reported that \(facts.tracks.agentName) stopped."
     }
     cause.refute(0.6, if: lateWrite != nil) { "PostgreSQL on \(member) went on confirming writes." }
     cause.refute(0.7, if: loss.unorderedShutdown != nil) { "PostgreSQL received a regular shutdown request." }
@@ -220,7 +220,7 @@ extension LossSigns {
     }
     cause.support(0.5, by: isAgentThere ? [loss.uncleanStart] : []) {
       loss.serverFoundDown == nil
-        ? "PostgreSQL stopped without a clean shutdown while \(facts.agentName) kept running."
+        ? "PostgreSQL stopped without a clean shutdown while \(facts.tracks.agentName) kept running."
         : "The shutdown was not clean."
     }
     let isKilled = loss.exit?.reason == .unit && loss.exit?[.signal] != nil
@@ -234,15 +234,17 @@ extension LossSigns {
     cause.refute(0.8, if: loss.anyShutdown.map { $0.at <= loss.serverFoundDown?.at ?? $0.at } ?? false) {
       "PostgreSQL received a shutdown request."
     }
-    cause.refute(0.6, if: !isAgentThere) { "\(facts.agentName) stopped logging as well." }
+    cause.refute(0.6, if: !isAgentThere) { "\(facts.tracks.agentName) stopped logging as well." }
     let failures = facts.episode(.failedStart, of: member)
     cause.refute(0.8, if: failures.map { $0.first.at < loss.serverFoundDown?.at ?? $0.first.at } ?? false) {
       "PostgreSQL had failed to start."
     }
-    cause.refute(0.8, if: facts.lostLock != nil) { "\(facts.agentName) stopped it when the leader lock was gone." }
+    cause.refute(0.8, if: facts.lostLock != nil) {
+      "\(facts.tracks.agentName) stopped it when the leader lock was gone."
+    }
     let step = facts.demotionsWithoutStore(of: member)?.first
     cause.refute(0.8, if: step.map { $0.at <= (loss.serverFoundDown ?? loss.uncleanStart)?.at ?? $0.at } ?? false) {
-      "\(facts.agentName) stopped it when it stepped down."
+      "\(facts.tracks.agentName) stopped it when it stepped down."
     }
     cause.refute(0.8, if: loss.wasShutDown) { "PostgreSQL had been shut down cleanly." }
     return cause
@@ -273,7 +275,7 @@ extension LossSigns {
   }
 
   private var patroniStalled: Hypothesis {
-    var cause = Hypothesis(.patroniStalled, member: member, component: facts.manager.component)
+    var cause = Hypothesis(.patroniStalled, member: member, component: facts.tracks.manager.component)
     let isServerHeard = loss.silence?.extent == .agentOnly || lateWrite != nil
     cause.guess = isServerHeard ? "\(agentOnMember) hung" : "\(agentOnMember) hung, or its whole host did"
     if loss.silence == nil, let lock = facts.lostLock, lock.member == member, let stall = lock.stall {
@@ -290,7 +292,7 @@ extension LossSigns {
     }
     guard let stall = loss.silence else { return cause }
     cause.earliest = stall.window.from
-    let last = facts.agents[member]?.lastSign(upTo: stall.window.from)
+    let last = facts.tracks.agents[member]?.lastSign(upTo: stall.window.from)
     guard stall.extent == .agentOnly else {
       let hasWoken = stall.hasResumed
       cause.support(hasWoken && stall.extent == .unknown ? 0.6 : 0.4, by: [last, stall.unanswered]) {
@@ -303,12 +305,12 @@ extension LossSigns {
     cause.support(stall.isDead == nil ? 0.55 : 0.85, if: true, by: [last, stall.lifeSign]) {
       "It logged nothing\(stall.window.lengthText) while PostgreSQL kept running as primary."
     }
-    cause.refute(0.8, if: stall.isDead == true) { "\(facts.agentName) was dead, not frozen." }
+    cause.refute(0.8, if: stall.isDead == true) { "\(facts.tracks.agentName) was dead, not frozen." }
     return cause
   }
 
   private var patroniStopped: Hypothesis {
-    var cause = Hypothesis(.patroniStopped, member: member, component: facts.manager.component)
+    var cause = Hypothesis(.patroniStopped, member: member, component: facts.tracks.manager.component)
     if loss.agentExit ?? loss.agentStopping == nil, loss.silence?.isDead != true, host?.because(.command) == nil {
       cause.guess = "\(agentOnMember) was stopped"
     }
@@ -331,13 +333,13 @@ extension LossSigns {
       "\(agentOnMember) was shut down cleanly."
     }
     cause.support(0.3, by: [loss.unorderedShutdown]) {
-      "PostgreSQL received a shutdown request, as it does when \(facts.agentName) is stopped."
+      "PostgreSQL received a shutdown request, as it does when \(facts.tracks.agentName) is stopped."
     }
     // A server that was stopped by itself would have been started again, and Patroni logs nothing about its own end.
     let isOwnEnd = loss.isHost && loss.unorderedShutdown != nil && loss.agentExit ?? loss.agentStopping == nil
     cause.support(0.4, by: isOwnEnd ? [loss.lastLine] : []) { "\(agentOnMember) fell silent." }
     cause.support(0.3, by: loss.releaseReason == nil ? [loss.released] : []) {
-      "\(facts.agentName) released the leader lock, as it does when it is stopped."
+      "\(facts.tracks.agentName) released the leader lock, as it does when it is stopped."
     }
     cause.refute(0.8, if: loss.isAlive) { "\(agentOnMember) kept logging." }
     cause.refute(0.7, if: loss.agentOutlivedServer) {
@@ -353,7 +355,7 @@ extension LossSigns {
 
     // Without the server's own log, a known reason for its silence cannot be excluded.
     cause.support(hasServerLog ? 0.75 : 0.5, from: facts.episode(.stall, of: member)?.atLeast(2)) { _ in
-      "PostgreSQL on \(member) was running but did not answer \(facts.agentName)."
+      "PostgreSQL on \(member) was running but did not answer \(facts.tracks.agentName)."
     }
     let hasStopped = loss.anyShutdown != nil || loss.serverFoundDown != nil || loss.killedBackend != nil
     cause.refute(0.7, if: hasStopped) { "The log shows that PostgreSQL stopped." }

@@ -51,7 +51,7 @@ extension RootCauseReader {
   private var divergence: Hypothesis {
     var cause = hypothesis(.timelineDivergence)
     // Without a known leader, the divergence may be left over from an earlier failover.
-    let isAlone = facts.leadership.terms.isEmpty
+    let isAlone = facts.tracks.leadership.terms.isEmpty
     let own = facts.episode(.divergence)?.on(facts.subject, nil)?.first
     cause.support(isAlone ? 0.5 : 0.7, by: [own]) { "The data of \(name) has diverged from its upstream." }
     let slot = facts.episode(.missingSlot, of: own?.member)?.last
@@ -67,7 +67,7 @@ extension RootCauseReader {
   }
 
   private var systemID: Hypothesis {
-    var cause = hypothesis(.systemIDMismatch, facts.manager.component)
+    var cause = hypothesis(.systemIDMismatch, facts.tracks.manager.component)
     cause.support(0.95, by: [facts.episode(.foreignData)?.first]) {
       "The data of \(name) belongs to another cluster."
     }
@@ -98,13 +98,13 @@ extension RootCauseReader {
     // The upstream reports the timeout of the same stream as well.
     let own = facts.episode(.brokenStream)?.on(facts.subject)?.because(.timeout, .noRoute)
     let upstreams = facts.episode(.lostStandby)?.because(.timeout, .noRoute)
-    let streams = facts.subject.flatMap { facts.replication[$0]?.streams } ?? []
+    let streams = facts.subject.flatMap { facts.tracks.replication[$0]?.streams } ?? []
     let isIntermittent = streams.count { facts.window.contains($0.from) } > 1
     var cause = hypothesis(isIntermittent ? .networkDegraded : .networkPartition, "network")
     cause.guess = "the network between \(name) and its upstream failed"
     guard let own, own.count >= 2 || upstreams != nil else { return cause }
     cause.support(0.5, by: own.evidence + [upstreams?.last]) {
-      upstreams == nil && own.evidence.allSatisfy { facts.observations.shows(.unreachableUpstream, $0) }
+      upstreams == nil && own.evidence.allSatisfy { facts.tracks.shows(.unreachableUpstream, $0) }
         ? "\(name) got no answer when it tried to connect to its upstream."
         : "The replication stream timed out while both servers kept running."
           + (own.first.reason == .timeout && upstreams != nil
@@ -120,12 +120,12 @@ extension RootCauseReader {
   private var cutOff: Hypothesis {
     var cause = hypothesis(.dcsUnreachable, facts.storeComponent)
     let cut = facts.subject.flatMap {
-      facts.store.unreachable(for: $0, in: Window(from: facts.start, to: facts.start)).first
+      facts.tracks.store.unreachable(for: $0, in: Window(from: facts.start, to: facts.start)).first
     }
-    let isStreamLost = facts.observations.shows(.brokenStream, facts.draft.disturbances.first?.evidence.first)
+    let isStreamLost = facts.tracks.shows(.brokenStream, facts.draft.disturbances.first?.evidence.first)
     cause.support(
       0.55,
-      by: [cut?.by].filter { isStreamLost && $0?.at ?? facts.start < facts.start - facts.timing.slowRound }
+      by: [cut?.by].filter { isStreamLost && $0?.at ?? facts.start < facts.start - facts.tracks.timing.slowRound }
     ) {
       "\(name) could not reach the DCS, which tells it whom to follow."
     }
@@ -147,12 +147,12 @@ extension RootCauseReader {
 
   /// A standby that wakes up finds its stream dead, or its slot dropped.
   private var standstill: Hypothesis {
-    var cause = hypothesis(.patroniStalled, facts.manager.component)
+    var cause = hypothesis(.patroniStalled, facts.tracks.manager.component)
     let pause = facts.subject.flatMap {
-      facts.observations.standstills(of: $0).last { $0.silence.widened(bySeconds: Slack.report).contains(facts.start) }
+      facts.tracks.standstills(of: $0).last { $0.silence.widened(bySeconds: Slack.report).contains(facts.start) }
     }
     cause.support(0.55, by: [pause?.last]) {
-      "\(facts.agentName) on \(name) had logged nothing\(pause?.silence.lengthText ?? ""): it stood still, or its whole host did."
+      "\(facts.tracks.agentName) on \(name) had logged nothing\(pause?.silence.lengthText ?? ""): it stood still, or its whole host did."
     }
     return cause
   }
@@ -175,7 +175,7 @@ extension RootCauseReader {
       // A container that ends because Patroni exits was not stopped by anyone.
       let isStop = [.containerStopped, .patroniStopped, .hostLost].contains(cause.code)
       cause.refute(0.6, if: isStop && isStartedAgain) {
-        "It was started again, but \(facts.agentName) exits by itself."
+        "It was started again, but \(facts.tracks.agentName) exits by itself."
       }
       return cause
     } + [vanishedData]
@@ -185,8 +185,8 @@ extension RootCauseReader {
   private var vanishedData: Hypothesis {
     var cause = hypothesis(.dataDirectoryLost)
     guard let member = facts.subject, !facts.has(.lostData, of: member) else { return cause }
-    cause.support(0.85, by: [facts.observations.unorderedCopy(to: member, in: facts.window)]) {
-      "\(facts.agentName) found no data on \(member), although it had been running before."
+    cause.support(0.85, by: [facts.tracks.unorderedCopy(to: member, in: facts.window)]) {
+      "\(facts.tracks.agentName) found no data on \(member), although it had been running before."
     }
     return cause
   }

@@ -18,7 +18,7 @@ extension RootCauseReader {
   }
 
   private func shortage(
-    _ trouble: Trouble,
+    _ trouble: Sign,
     _ code: RootCauseCode,
     in component: String,
     weight: Double,

@@ -41,7 +41,7 @@ struct RootCauseReader {
         + (loss?.sentences.first.map {
           " Later in this outage: \($0)"
         } ?? ""),
-      evidence: facts.observations.evidence(best.evidence, limit: 5),
+      evidence: facts.tracks.evidence(best.evidence, limit: 5),
       contributing: contributing(to: best.code, further),
       alternatives: ranked.dropFirst().filter { $0.code != best.code }.prefix(4).map { other in
         AlternativeCause(code: other.code, confidence: other.confidence, rejectedBecause: other.rejection)
@@ -58,9 +58,9 @@ struct RootCauseReader {
       return cause.earliest.map(facts.isAfterOnset) ?? false
     }
     // Other faults let the rounds go on, but are logged within a timeout.
-    let stopsRounds = cause.code.stopsRounds || facts.observations.shows(.storeFailure, sign)
+    let stopsRounds = cause.code.stopsRounds || facts.tracks.shows(.storeFailure, sign)
     let before = Window.upTo(sign.earliest - (stopsRounds ? 0 : ServerTime.lossNoticed))
-    let round = (cause.member ?? facts.subject).flatMap { facts.agents[$0]?.lastRound(in: before) }
+    let round = (cause.member ?? facts.subject).flatMap { facts.tracks.agents[$0]?.lastRound(in: before) }
     return [cause.earliest, round?.at].contains { $0.map(facts.isAfterOnset) == true }
   }
 
@@ -101,7 +101,7 @@ struct RootCauseReader {
         "\($0.what) failed: \(($0.line[.error] ?? $0.line[.host])?.prefix(200) ?? "the output of the copying program says why")."
       }
         ?? known ?? quotation ?? "The log does not show the cause.",
-      evidence: (attempt?.line ?? lock?.answer ?? error).map { [facts.observations.evidence($0)] } ?? crash?.evidence
+      evidence: (attempt?.line ?? lock?.answer ?? error).map { [facts.tracks.evidence($0)] } ?? crash?.evidence
         ?? [],
       contributing: contributing(to: .unknown, further),
       alternatives: ranked.prefix(4).map {
@@ -112,7 +112,7 @@ struct RootCauseReader {
 
   private var missingWatchdog: Hypothesis {
     let line = facts.episode(.stepDown)?.because(.watchdog)?.on(facts.oldPrimary)?.first
-    var cause = Hypothesis(.configurationError, member: line?.member, component: facts.manager.component)
+    var cause = Hypothesis(.configurationError, member: line?.member, component: facts.tracks.manager.component)
     cause.support(0.9, by: [line]) {
       "\(line?.member ?? "The leader") stepped down because it could not activate the watchdog that its settings require."
     }
@@ -123,9 +123,9 @@ struct RootCauseReader {
   private var failedLookup: (what: String, line: Occurrence)? {
     guard facts.kind == .routingOutage || facts.kind == .poolerOutage else { return nil }
     let onset = Window(from: facts.start - ProxyTime.poolerAttempt, to: facts.start + Slack.step)
-    if let down = facts.proxies.transitions.within(onset).last(where: {
+    if let down = facts.tracks.proxies.transitions.within(onset).last(where: {
       !$0.isUp && $0.by.reason == .dns && $0.by.integer(.active) == 0
-        && !facts.proxies.readBackends.contains($0.backend)
+        && !facts.tracks.proxies.readBackends.contains($0.backend)
     }) {
       return ("The proxy's DNS lookup of \(down.server)", down.by)
     }
@@ -147,7 +147,7 @@ struct RootCauseReader {
       return ("Starting PostgreSQL", start)
     }
     guard facts.kind == .replicaOutage, let first = facts.draft.disturbances.first?.evidence.first,
-      facts.observations.shows(.brokenStream, first)
+      facts.tracks.shows(.brokenStream, first)
     else { return nil }
     return facts.episode(.unreachableUpstream, of: member)?.explained.map { ("Connecting to the upstream", $0.last) }
   }

@@ -45,7 +45,7 @@ extension RootCauseReader {
   /// Why a leader that never stepped down failed its health checks.
   var silentLeaderCauses: [Hypothesis] { [agentGone, storeGone] }
 
-  private var leader: String? { facts.leadership.leader(at: facts.start) }
+  private var leader: String? { facts.tracks.leadership.leader(at: facts.start) }
   private var firstError: Instant { facts.milestones.firstErrorAt ?? facts.start + Slack.report }
 
   private var proxyRestart: Hypothesis {
@@ -54,7 +54,7 @@ extension RootCauseReader {
     let exit = exit(of: .proxy)
     cause.earliest = restarts.first?.start
     let isBack =
-      restarts.contains { $0.window.to != nil } || facts.proxies.starts.last?.index ?? -1 > exit?.index ?? .max
+      restarts.contains { $0.window.to != nil } || facts.tracks.proxies.starts.last?.index ?? -1 > exit?.index ?? .max
     cause.support(0.85, by: (restarts.first?.evidence ?? []).filter { $0 != exit } + [exit]) {
       if restarts.first?.evidence.first?.reason == .noListener {
         return "The proxy could not start a listener, and exited."
@@ -62,8 +62,8 @@ extension RootCauseReader {
       if isBack, exit?[.code] != "137" { return "The proxy was restarted." }
       return "The proxy \(exit?.ending ?? "stopped")\(isBack ? " and was started again" : "")."
     }
-    if cause.support.isEmpty, let end = facts.observations.lostEntrance(.proxy), end.earliest <= firstError,
-      facts.clients.writesSucceeded.after(firstError + Slack.stamp).isEmpty, facts.status != .resolved
+    if cause.support.isEmpty, let end = facts.conditions.lostEntrance(.proxy), end.earliest <= firstError,
+      facts.tracks.clients.writesSucceeded.after(firstError + Slack.stamp).isEmpty, facts.status != .resolved
     {
       cause.guess = "the proxy stopped"
       cause.earliest = end.earliest
@@ -72,7 +72,7 @@ extension RootCauseReader {
     let outages = facts.draft.outages
     let failures = outages.first.map { $0.client?.failures ?? $0.errors } ?? []
     let isOver = outages.first?.window.to != nil
-    if cause.support.isEmpty, facts.observations.hasUndatedProxyRestart, outages.allSatisfy(\.breaks.isEmpty), isOver {
+    if cause.support.isEmpty, facts.conditions.hasUndatedProxyRestart, outages.allSatisfy(\.breaks.isEmpty), isOver {
       cause.guess = "the proxy was down"
       cause.support(0.4, by: [failures.first]) { "Its log shows a restart, and does not say when." }
     }
@@ -81,7 +81,7 @@ extension RootCauseReader {
 
   /// The end of a program's container or service that came before the clients' first error.
   private func exit(of program: ComponentRole) -> Occurrence? {
-    facts.observations.exit(of: program, in: Window(from: facts.window.from, to: firstError + Slack.stamp))
+    facts.conditions.exit(of: program, in: Window(from: facts.window.from, to: firstError + Slack.stamp))
   }
 
   private var poolerRestart: Hypothesis {
@@ -94,7 +94,7 @@ extension RootCauseReader {
     let exit = downs.isEmpty ? exit(of: .pooler) : nil
     cause.support(0.85, by: [exit]) { "The pooler \(exit?.ending ?? "stopped")." }
     let paused = facts.episode(.poolerPause, in: Window(from: facts.start - ClientTime.timeout, to: firstError))?.last
-    let end = paused.flatMap { facts.observations.end(ofPause: $0) }
+    let end = paused.flatMap { facts.conditions.end(ofPause: $0) }
     cause.support(0.85, if: paused != nil && end.map { $0.at > facts.start } ?? true, by: [paused, end]) {
       "Somebody paused the pooler, so clients had to wait"
         + (end.map { " until \($0.at.timeOfDay)." } ?? "; no line shows that it went on.")
@@ -103,8 +103,8 @@ extension RootCauseReader {
   }
 
   private var downs: [Occurrence] {
-    facts.proxies.transitions.within(facts.window).filter {
-      !$0.isUp && !facts.proxies.readBackends.contains($0.backend)
+    facts.tracks.proxies.transitions.within(facts.window).filter {
+      !$0.isUp && !facts.tracks.proxies.readBackends.contains($0.backend)
     }.map(\.by)
   }
 
@@ -117,7 +117,7 @@ extension RootCauseReader {
     var cause = Hypothesis(.healthCheckFailure, component: "haproxy")
     // Replicas fail the check for the primary all the time, so the leader's failure may not be the last or the first.
     let own = leader.flatMap {
-      facts.proxies.firstDown(of: $0, in: Window(from: facts.start - ProxyTime.checks, to: facts.start))
+      facts.tracks.proxies.firstDown(of: $0, in: Window(from: facts.start - ProxyTime.checks, to: facts.start))
     }?
     .by
     let last = failedChecks.first { $0.integer(.active) == 0 } ?? failedChecks.first
@@ -125,8 +125,8 @@ extension RootCauseReader {
       let down = own.flatMap { $0.reason == .check ? $0 : nil } ?? last
       cause.earliest = down.earliest - ProxyTime.checks
       let server = down[.server] ?? "the server"
-      let member = facts.directory.canonical(server)
-      let isKnownGood = member.map { facts.observations.serverState(of: $0, at: down.at).isWritable } ?? false
+      let member = facts.log.directory.canonical(server)
+      let isKnownGood = member.map { facts.tracks.serverState(of: $0, at: down.at).isWritable } ?? false
       cause.support(isKnownGood ? 0.6 : 0.4, by: [down]) {
         if let error = down[.error], down.shows(.checkForbidden) {
           return "The proxy's health check of \(server) failed: \(error.prefix(200)). The proxy's own host forbids the "
@@ -146,14 +146,14 @@ extension RootCauseReader {
   /// Known reasons for failed health checks.
   private func refuteChecks(_ cause: inout Hypothesis) {
     cause.refute(0.5, if: facts.draft.has(.proxyRestart)) { "The proxy itself was restarted." }
-    cause.refute(0.5, if: agentGone.confidence > 0) { "\(facts.agentName) could not answer the check." }
+    cause.refute(0.5, if: agentGone.confidence > 0) { "\(facts.tracks.agentName) could not answer the check." }
     cause.refute(0.7, if: storeGone.confidence > 0) { "Without the DCS, no member was the leader." }
   }
 
   /// No member may lead without the DCS, so none passes the proxy's health check.
   private var storeGone: Hypothesis {
     let losses = facts.storeLossesOfAll
-    let hasNoQuorum = facts.store.withoutQuorum.contains { $0.window.overlaps(facts.window) }
+    let hasNoQuorum = facts.tracks.store.withoutQuorum.contains { $0.window.overlaps(facts.window) }
     if losses.count == 1, let member = losses[0].member, !hasNoQuorum {
       // One member's log does not show whether the others had lost the DCS, too.
       var cause = Hypothesis(.dcsUnreachable, member: member, component: facts.storeComponent)
@@ -169,18 +169,18 @@ extension RootCauseReader {
   private var misrouting: Hypothesis {
     var cause = Hypothesis(.proxyMisrouting, member: leader, component: "haproxy")
     guard let refusals = facts.refusedWrites?.atLeast(2), case let first = refusals.first, let leader,
-      facts.observations.serverState(of: leader, at: first.at).isWritable
+      facts.tracks.serverState(of: leader, at: first.at).isWritable
     else { return cause }
     cause.support(0.65, by: [first, refusals.last]) {
       "\(refusals.count) writes were refused as read-only while \(leader) accepted writes."
     }
-    let before = Window(from: first.at - facts.timing.ttl, to: first.at + Slack.stamp)
-    let wrong = facts.proxies.transitions.last {
+    let before = Window(from: first.at - facts.tracks.timing.ttl, to: first.at + Slack.stamp)
+    let wrong = facts.tracks.proxies.transitions.last {
       $0.isUp && $0.member != leader && $0.member != nil && before.contains($0.at)
-        && !facts.proxies.readBackends.contains($0.backend)
+        && !facts.tracks.proxies.readBackends.contains($0.backend)
     }
     cause.support(0.4, by: [wrong?.by]) { "The proxy had just marked \(wrong?.server ?? "") UP." }
-    let isOwn = facts.observations.isAloneInRefusingWrites(leader, in: facts.window)
+    let isOwn = facts.conditions.isAloneInRefusingWrites(leader, in: facts.window)
     // A standby also refuses the writes of clients that were meant to read there.
     let failures = facts.episode(.failedWrite)
     let isOtherError = failures.map { ($0.because(.readOnly)?.count ?? 0) * 2 < $0.count } ?? facts.draft.isShownByProxy
@@ -191,33 +191,33 @@ extension RootCauseReader {
 
   /// The proxy's health check asks Patroni, which cannot answer while it is dead or frozen, whatever PostgreSQL does.
   private var agentGone: Hypothesis {
-    var stopped = Hypothesis(.patroniStopped, member: leader, component: facts.manager.component)
+    var stopped = Hypothesis(.patroniStopped, member: leader, component: facts.tracks.manager.component)
     guard let leader, let down = failedChecks.first else { return stopped }
-    let around = Window(from: down.at - facts.timing.ttl, to: down.at + Slack.report)
+    let around = Window(from: down.at - facts.tracks.timing.ttl, to: down.at + Slack.report)
     if let killed = facts.episode(.killedAgent, of: leader, in: around)?.first {
       stopped.support(0.85, by: [killed, down]) {
-        "\(facts.agentName) on \(leader), which answers the proxy's health check, was killed."
+        "\(facts.tracks.agentName) on \(leader), which answers the proxy's health check, was killed."
       }
       return stopped
     }
     if let absence = facts.agentAbsences.first(where: { $0.member == leader }) {
       stopped.support(0.75, by: absence.evidence) {
-        "\(facts.agentName) on \(leader) did not listen on its port for a while, but PostgreSQL kept running."
+        "\(facts.tracks.agentName) on \(leader) did not listen on its port for a while, but PostgreSQL kept running."
       }
       return stopped
     }
-    var stalled = Hypothesis(.patroniStalled, member: leader, component: facts.manager.component)
-    let stall = facts.observations.silence(ofPrimary: leader, around: down.at).flatMap {
+    var stalled = Hypothesis(.patroniStalled, member: leader, component: facts.tracks.manager.component)
+    let stall = facts.silences.silence(ofPrimary: leader, around: down.at).flatMap {
       $0.extent == .wholeMember ? nil : $0
     }
     stalled.earliest = stall?.window.from
     stalled.support(0.75, if: stall.map { $0.window.from < down.at } ?? false, by: [down, stall?.lifeSign]) {
-      "\(facts.agentName) on \(leader), which answers the proxy's health check, logged nothing while PostgreSQL kept "
+      "\(facts.tracks.agentName) on \(leader), which answers the proxy's health check, logged nothing while PostgreSQL kept "
         + "running."
     }
-    let pause = facts.observations.standstills(of: leader).first { $0.silence.contains(down.at) }
+    let pause = facts.tracks.standstills(of: leader).first { $0.silence.contains(down.at) }
     stalled.support(0.6, if: stall == nil && pause != nil, by: [pause?.last, down]) {
-      "\(facts.agentName) on \(leader), which answers the proxy's health check, logged nothing\(pause?.silence.lengthText ?? ""): "
+      "\(facts.tracks.agentName) on \(leader), which answers the proxy's health check, logged nothing\(pause?.silence.lengthText ?? ""): "
         + "it stood still, or its whole host did."
     }
     return stalled

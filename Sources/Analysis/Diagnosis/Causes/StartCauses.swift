@@ -26,22 +26,26 @@ extension RootCauseReader {
   var startCauses: [Hypothesis] { [configuration, corruption, emptiness] }
 
   /// Only a member's own lines say something about its settings; a bootstrap may fail on any member.
-  private func own(_ trouble: Trouble) -> Episode? {
+  private func own(_ trouble: Sign) -> Episode? {
     // A cluster without a leader has no subject, unless the log knows only one member.
-    let subject = facts.subject ?? (facts.kind == .primaryOutage ? facts.directory.members.only : nil)
+    let subject = facts.subject ?? (facts.kind == .primaryOutage ? facts.log.directory.members.only : nil)
     return facts.kind == .bootstrapFailure ? facts.episode(trouble) : facts.episode(trouble)?.on(subject)
   }
 
   private var configuration: Hypothesis {
     let lock = own(.failedStart)?.because(.lockFile)?.first
     let settings = serverSettings
-    let component = settings == nil && lock == nil ? facts.manager.component : "postgresql"
+    let component = settings == nil && lock == nil ? facts.tracks.manager.component : "postgresql"
     var cause = Hypothesis(.configurationError, member: facts.subject, component: component)
-    cause.support(0.75, by: [own(.failedAgentStart)?.first]) { "\(facts.agentName) refuses to start." }
+    cause.support(0.75, by: [own(.failedAgentStart)?.first]) { "\(facts.tracks.agentName) refuses to start." }
     let failures = own(.failedBootstrap)
     // Patroni gives up only in its next round after the server did.
     let starts = failures.flatMap {
-      facts.episode(.failedStart, of: $0.member, in: Window(from: $0.first.at - facts.timing.ttl, to: $0.first.at))
+      facts.episode(
+        .failedStart,
+        of: $0.member,
+        in: Window(from: $0.first.at - facts.tracks.timing.ttl, to: $0.first.at)
+      )
     }
     let error = (failures?.explained ?? starts?.explained)?.first
     cause.support(0.5, by: (failures?.evidence ?? []) + [error]) {
@@ -57,7 +61,7 @@ extension RootCauseReader {
     }
 
     // Patroni drops the slot of a member that is away.
-    if cause.confidence == 0 { cause.earliest = own(.missingSlot).map { $0.first.at - facts.timing.ttl } }
+    if cause.confidence == 0 { cause.earliest = own(.missingSlot).map { $0.first.at - facts.tracks.timing.ttl } }
     cause.support(0.5, from: own(.missingSlot)?.atLeast(2)) { slots in
       "The replication slot \(slots.last[.slot].map { "\($0.prefix(200)) " } ?? "")that it needs does not exist."
     }
@@ -93,7 +97,10 @@ extension RootCauseReader {
     // A wrong setting does no harm while the server runs.
     return paused
       ?? failed.flatMap { start in
-        let near = Window(from: max(facts.window.from, start.at - facts.timing.ttl), to: start.at + facts.timing.ttl)
+        let near = Window(
+          from: max(facts.window.from, start.at - facts.tracks.timing.ttl),
+          to: start.at + facts.tracks.timing.ttl
+        )
         return facts.episode(.wrongSetting, of: start.member, in: near)?.told(by: .server)?.first
       }
   }

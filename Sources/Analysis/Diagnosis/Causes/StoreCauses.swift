@@ -64,14 +64,14 @@ extension RootCauseReader {
   }
 
   private var span: Window {
-    Window(from: facts.start - facts.timing.failover, to: facts.draft.serviceEnd ?? facts.window.to)
+    Window(from: facts.start - facts.tracks.timing.failover, to: facts.draft.serviceEnd ?? facts.window.to)
   }
 
   /// Timeouts by what was hit; the keys are part of the explanation.
   private var timeoutsByConnection: [String: [Episode]] {
     let found = [
       "connections to the DCS": [facts.episode(.storeTimeout, in: span)],
-      "replication": [Trouble.brokenStream, .lostStandby].map { facts.episode($0, in: span)?.because(.timeout) },
+      "replication": [Sign.brokenStream, .lostStandby].map { facts.episode($0, in: span)?.because(.timeout) },
       "requests between members": [facts.episode(.peerTimeout, in: span)],
       "the proxy's health checks": [facts.episode(.checkTimeout, in: span)],
     ]
@@ -81,24 +81,24 @@ extension RootCauseReader {
   /// Whether one connection timed out, worked, and timed out again; a host that is lost only times out.
   private var isIntermittent: Bool {
     // Earlier timeouts may be those of another fault.
-    let span = Window(from: facts.start - facts.timing.ttl, to: span.to)
+    let span = Window(from: facts.start - facts.tracks.timing.ttl, to: span.to)
     func between(_ timeouts: Episode?) -> Window? {
       timeouts.map { Window(from: $0.first.at + Slack.tick, to: $0.last.at - Slack.tick) }
     }
-    let checks = Dictionary(grouping: facts.proxies.transitions.within(span)) { [$0.backend, $0.server] }
+    let checks = Dictionary(grouping: facts.tracks.proxies.transitions.within(span)) { [$0.backend, $0.server] }
     if checks.values.contains(where: {
       $0.drop { !$0.by.shows(.timedOut) }.drop { !$0.isUp }.contains { $0.by.shows(.timedOut) }
     }) {
       return true
     }
-    return facts.directory.members.contains { member in
+    return facts.log.directory.members.contains { member in
       let stream = between(facts.episode(.brokenStream, of: member, in: span)?.because(.timeout))
       // Patroni tries a lost member of the DCS again and again, and works with the others in between.
       let cuts =
-        facts.store.losses(around: span).isEmpty
-        ? facts.store.unreachable(for: member, in: span).filter { $0.by.shows(.timedOut) } : []
-      return stream.map { facts.observations.hasStartedStream(on: member, in: $0) } == true
-        || cuts.count { !facts.observations.missesOnlyHost(of: facts.subject, $0) } > 2
+        facts.tracks.store.losses(around: span).isEmpty
+        ? facts.tracks.store.unreachable(for: member, in: span).filter { $0.by.shows(.timedOut) } : []
+      return stream.map { facts.tracks.hasStartedStream(on: member, in: $0) } == true
+        || cuts.count { !facts.tracks.missesOnlyHost(of: facts.subject, $0) } > 2
     }
   }
 }
@@ -128,8 +128,8 @@ private struct StoreSigns {
     guard let member = facts.oldPrimary else { return nil }
     let fault = facts.milestones.faultAt ?? facts.start
     let until = facts.milestones.leaderElectedAt ?? facts.window.to ?? fault
-    let span = Window(from: fault - facts.timing.slowRound, to: until)
-    let outage = facts.observations.storeOutage(of: member, in: Window(from: fault, to: until))
+    let span = Window(from: fault - facts.tracks.timing.slowRound, to: until)
+    let outage = facts.tracks.storeOutage(of: member, in: Window(from: fault, to: until))
     let gaveUp = facts.demotionsWithoutStore(of: member)?.first
     // Only a member that still uses the DCS after the loss proves that the DCS was available.
     guard let loss = outage?.by ?? gaveUp else { return nil }
@@ -144,30 +144,32 @@ private struct StoreSigns {
     own = outage?.by
     self.gaveUp = gaveUp
     let others = facts.membersWithAgentLog.filter { $0 != member }
-    let quorum = facts.store.withoutQuorum.first { $0.window.overlaps(span) }?.by
+    let quorum = facts.tracks.store.withoutQuorum.first { $0.window.overlaps(span) }?.by
     // In a stream without names, a standby's failures are not known to be its own.
-    let unclear = others.filter { facts.observations.directory.isMixed($0) && $0 != facts.change?.newPrimary }
+    let unclear = others.filter { facts.log.directory.isMixed($0) && $0 != facts.change?.newPrimary }
     let affected = others.filter {
       // One that had been cut off long before has trouble of its own.
-      facts.store.unreachable(for: $0, in: span).contains { $0.window.from > min(fault, loss.at) - facts.timing.ttl }
+      facts.tracks.store.unreachable(for: $0, in: span).contains {
+        $0.window.from > min(fault, loss.at) - facts.tracks.timing.ttl
+      }
         || quorum != nil && unclear.contains($0)
     }
     self.quorum = quorum
     self.affected = affected
     let users = others.filter { !unclear.contains($0) }.filter { other in
-      facts.agents[other]?.lastRound(in: Window(from: loss.at + Slack.tick, to: until)) != nil
+      facts.tracks.agents[other]?.lastRound(in: Window(from: loss.at + Slack.tick, to: until)) != nil
     }
     self.others = users.isEmpty ? others : users
     isStoreUsed = !users.isEmpty
     isUsedByNext = facts.change.map { !affected.contains($0.newPrimary) } ?? false
-    losses = facts.store.losses(around: span)
+    losses = facts.tracks.store.losses(around: span)
     fellSilent = gaveUp == nil && LossSigns(of: member, facts: facts).loss.wentSilent
-    isStoreWell = facts.observations.isStoreWell(in: span)
+    isStoreWell = facts.tracks.isStoreWell(in: span)
   }
 
   /// Whether no line says more than that the lock could not be renewed.
   var isRenewalOnly: Bool {
-    facts.observations.shows(.renewalFailure, own) && (gaveUp.map { $0.reason != .dcs } ?? true)
+    facts.tracks.shows(.renewalFailure, own) && (gaveUp.map { $0.reason != .dcs } ?? true)
   }
 
   /// Whether all members in the log lost the DCS.
@@ -183,9 +185,9 @@ private struct StoreSigns {
     let early = losses.filter { $0.at <= (gaveUp ?? $0).at }
     let deciding = early.count > 1 ? early : losses
     cause.support(0.6, if: losses.count > 1, by: deciding) {
-      facts.store.lossText(deciding) + "."
+      facts.tracks.store.lossText(deciding) + "."
     }
-    let starts = facts.store.memberStarts(in: facts.draft.trouble)
+    let starts = facts.tracks.store.memberStarts(in: facts.draft.trouble)
     cause.support(0.3, if: (quorum != nil || isEverybody) && losses.isEmpty && !starts.isEmpty, by: starts.map(\.by)) {
       "\(listText(starts.map(\.name))) had to start again."
     }
@@ -237,9 +239,9 @@ private struct StoreSigns {
 
   /// Quotes the error with which a member of the DCS ended, which makes no cause more likely than another.
   private func explainLoss(in cause: inout Hypothesis) {
-    guard let loss = losses.first(where: { facts.observations.storeFailure(at: $0) != nil }) else { return }
-    cause.support(0, by: [facts.observations.storeFailure(at: loss)]) {
-      (losses.count == 1 ? facts.store.lossText(losses) + ". " : "") + (facts.observations.lastWords(at: loss) ?? "")
+    guard let loss = losses.first(where: { facts.tracks.storeFailure(at: $0) != nil }) else { return }
+    cause.support(0, by: [facts.tracks.storeFailure(at: loss)]) {
+      (losses.count == 1 ? facts.tracks.store.lossText(losses) + ". " : "") + (facts.tracks.lastWords(at: loss) ?? "")
     }
   }
 
@@ -259,18 +261,18 @@ private struct StoreSigns {
 }
 
 extension IncidentFacts {
-  var storeComponent: String { observations.store.name ?? "dcs" }
+  var storeComponent: String { tracks.store.name ?? "dcs" }
 
   /// The members whose agents' logs are there.
   var membersWithAgentLog: [String] {
-    observations.directory.members.filter { observations.agents[$0]?.isHeard == true }
+    log.directory.members.filter { tracks.agents[$0]?.isHeard == true }
   }
 
   /// The lines in which all members lose the DCS when the trouble begins; empty if a primary still worked then.
   var storeLossesOfAll: [Occurrence] {
-    let span = Window(from: start - StoreTime.aftermath, to: start + observations.timing.retryTimeout)
-    let losses = membersWithAgentLog.compactMap { observations.store.unreachable(for: $0, in: span).first?.by }
-    return losses.count == membersWithAgentLog.count && observations.writableLeader(at: start) == nil ? losses : []
+    let span = Window(from: start - StoreTime.aftermath, to: start + tracks.timing.retryTimeout)
+    let losses = membersWithAgentLog.compactMap { tracks.store.unreachable(for: $0, in: span).first?.by }
+    return losses.count == membersWithAgentLog.count && conditions.writableLeader(at: start) == nil ? losses : []
   }
 
   /// The lines in which a leader, or the given one, steps down because it could not use the DCS.
@@ -281,7 +283,7 @@ extension IncidentFacts {
 
   /// The failsafe request after whose failure a leader stepped down.
   func failedFailsafe(before step: Occurrence) -> Occurrence? {
-    let before = Window(from: step.at - observations.timing.lateRound, to: step.at)
+    let before = Window(from: step.at - tracks.timing.lateRound, to: step.at)
     return episode(.failedFailsafe, of: step.member, in: before)?.last
   }
 

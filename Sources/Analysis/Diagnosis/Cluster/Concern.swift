@@ -47,18 +47,18 @@ extension CorrelatedLog {
 
   /// A report takes a file that ends early for an older copy, but a file that is being followed is no copy.
   private func concern(aboutEndedLogOf member: String) -> Concern? {
-    guard observations.agents[member]?.pace.isObserved == true, let last = observations.earlyEnd(of: member) else {
+    guard tracks.agents[member]?.pace.isObserved == true, let last = silences.earlyEnd(of: member) else {
       return nil
     }
-    let summary = "\(observations.agentName) on \(member) has logged nothing since \(last.timeOfDay)."
+    let summary = "\(tracks.agentName) on \(member) has logged nothing since \(last.timeOfDay)."
     return Concern(summary, member: member, since: last, isSilence: true)
   }
 
   private func concern(aboutWritesAt end: EndState, titled title: String) -> Concern? {
     switch end.doubt {
     case .silence(let clause):
-      let leader = observations.leadership.terms.last?.member
-      let lastRound = leader.flatMap { observations.agents[$0]?.lastRound()?.at }
+      let leader = tracks.leadership.terms.last?.member
+      let lastRound = leader.flatMap { tracks.agents[$0]?.lastRound()?.at }
       return Concern("Writes may not work: \(clause).", member: leader, since: lastRound, isSilence: true)
     case .obstacle, .unfinished, .listedDown: return Concern(title)
     case .overdueClient, .aside, .missingLog, nil:

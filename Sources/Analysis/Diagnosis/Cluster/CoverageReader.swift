@@ -1,7 +1,7 @@
 import Model
 
 /// Lists which logs there are, where they are silent or cut, and what a missing one could change.
-struct CoverageReader {
+struct CoverageReader: ReadsObservations {
   let observations: Observations
   let hasStoreLog: Bool
   /// Members whose logs began in an earlier part.
@@ -17,16 +17,16 @@ struct CoverageReader {
 
   func present(_ summary: SourceSummary) -> [Coverage] {
     summary.components.map { component in
-      let sightings = observations.coverage.times(of: summary.source)
+      let sightings = tracks.coverage.times(of: summary.source)
       // Only the silence of a component that logs regularly means something; a proxy or a server may be idle.
       let silences =
-        [.agent, .client].contains(component.role) ? observations.coverage.silences(of: summary.source) : []
+        [.agent, .client].contains(component.role) ? tracks.coverage.silences(of: summary.source) : []
       let gaps = silences.map { Gap(from: $0.lowerBound, to: $0.upperBound, duration: $0.seconds) }
       let isOfMember = [.agent, .server].contains(component.role)
       var coverage = Coverage(
-        member: isOfMember ? observations.directory.member(ofSource: summary.source) : nil,
+        member: isOfMember ? log.directory.member(ofSource: summary.source) : nil,
         component: component.name,
-        source: observations.sources[summary.source]?.name,
+        source: log.sources[summary.source]?.name,
         firstAt: sightings.first,
         lastAt: sightings.last,
         lines: summary.lines,
@@ -45,29 +45,29 @@ struct CoverageReader {
 
   /// A container that was created anew has no earlier lines that a command could fetch.
   private func beginsWithStart(_ source: SourceID) -> Bool {
-    guard observations.sources[source]?.isOfCompose == true,
-      let member = observations.directory.member(ofSource: source),
-      let first = observations.coverage.times(of: source).first, let start = observations.agents[member]?.starts.first
+    guard log.sources[source]?.isOfCompose == true,
+      let member = log.directory.member(ofSource: source),
+      let first = tracks.coverage.times(of: source).first, let start = tracks.agents[member]?.starts.first
     else { return false }
     return start.at < first + Horizon.calm
   }
 
   private func missingPart(of source: SourceID) -> MissingPart? {
-    let hasBegun = observations.directory.member(ofSource: source).map(heardEarlier.contains) ?? !heardEarlier.isEmpty
-    return observations.missingPart(of: source, incidents: periods).flatMap { $0 == .beginning && hasBegun ? nil : $0 }
+    let hasBegun = log.directory.member(ofSource: source).map(heardEarlier.contains) ?? !heardEarlier.isEmpty
+    return silences.missingPart(of: source, incidents: periods).flatMap { $0 == .beginning && hasBegun ? nil : $0 }
   }
 
   /// The questions that a silent, cut or mixed log leaves open.
   private func shortcomings(of source: SourceID, _ component: Component, gaps: [Gap]) -> String? {
-    let mixed = observations.directory.members(sharing: source)
+    let mixed = log.directory.members(sharing: source)
     if let first = mixed.first {
       return
         "The lines of \(mixed.joined(separator: ", ")) are mixed in one stream without names, so most lines of "
         + "PostgreSQL cannot be assigned to a member. One log per member would show more: "
         + access.command(for: first, component: component.name)
     }
-    guard let member = observations.directory.member(ofSource: source) else { return nil }
-    let times = observations.coverage.times(of: source)
+    guard let member = log.directory.member(ofSource: source) else { return nil }
+    let times = tracks.coverage.times(of: source)
     let open =
       switch missingPart(of: source) {
       case .beginning:
@@ -85,7 +85,7 @@ struct CoverageReader {
   private func question(_ gap: Gap, about member: String) -> String? {
     let window = Window(from: gap.from, to: gap.to)
     guard periods.contains(where: window.overlaps) else { return nil }
-    return "what \(observations.agentName) on \(member) did between \(gap.from.timeOfDay) and \(gap.to.timeOfDay)"
+    return "what \(tracks.agentName) on \(member) did between \(gap.from.timeOfDay) and \(gap.to.timeOfDay)"
   }
 
   // MARK: - What is missing
@@ -94,25 +94,26 @@ struct CoverageReader {
 
   /// Members that other logs mention, but whose own log is missing.
   private var missingMembers: [Coverage] {
-    observations.directory.members.filter { !observations.isHeard($0) }.map { member in
-      missing(member, observations.manager.component, questions.agent(of: member), of: "\(member)'s own log")
+    log.directory.members.filter { !log.isHeard($0) }.map { member in
+      missing(member, tracks.manager.component, questions.agent(of: member), of: "\(member)'s own log")
     }
   }
 
   /// Members for which only Patroni's or only PostgreSQL's log is present.
   private var missingHalves: [Coverage] {
-    let isManaged = observations.agents.values.contains(where: \.isHeard)
-    return observations.directory.members.filter { observations.directory.source(of: $0) != nil }.compactMap { member in
-      let hasServerLog = observations.servers[member]?.hasServerLog ?? false
-      let hasAgentLog = observations.agents[member]?.isHeard == true
+    let isManaged = tracks.agents.values.contains(where: \.isHeard)
+    return observations.log.directory.members.filter { observations.log.directory.source(of: $0) != nil }.compactMap {
+      member in
+      let hasServerLog = tracks.servers[member]?.hasServerLog ?? false
+      let hasAgentLog = tracks.agents[member]?.isHeard == true
       if hasAgentLog, !hasServerLog {
         let isPresumed = incidents.isEmpty && observations.isReplicationPresumed(member)
         let open = isPresumed ? ["whether \(member) replicates"] : questions.server(of: member)
         return open.isEmpty ? nil : missing(member, "postgresql", open, of: "\(member)'s PostgreSQL log")
       }
       guard hasServerLog, !hasAgentLog, isManaged || !incidents.isEmpty else { return nil }
-      let log = "\(member)'s \(observations.agentName) log, if it has one,"
-      return missing(member, observations.manager.component, questions.agent(of: member), of: log)
+      let log = "\(member)'s \(tracks.agentName) log, if it has one,"
+      return missing(member, tracks.manager.component, questions.agent(of: member), of: log)
     }
   }
 
@@ -122,12 +123,12 @@ struct CoverageReader {
     let store = Array(questions.store().prefix(3)).list(separator: "; ")
     if !hasStoreLog, !store.isEmpty {
       // Only these have a log of their own.
-      let name: String? = ["etcd", "consul", "zookeeper", "kubernetes"].first { $0 == observations.store.nameByAgents }
+      let name: String? = ["etcd", "consul", "zookeeper", "kubernetes"].first { $0 == tracks.store.nameByAgents }
       let command = name.map { ": " + access.command(for: nil, component: $0) } ?? "."
       result.append(Coverage(component: name ?? "dcs", wouldChange: "The log of the DCS would show \(store)\(command)"))
     }
     let client = Array(questions.client().prefix(3)).list(separator: "; ")
-    if !observations.clients.isObserved, !client.isEmpty {
+    if !tracks.clients.isObserved, !client.isEmpty {
       let gain = "The log of an application or of a pooler would show \(client)."
       result.append(Coverage(component: "client", wouldChange: gain))
     }
@@ -139,7 +140,7 @@ struct CoverageReader {
     let command = access.command(for: member, component: component)
     var missing = Coverage(member: member, component: component, wouldChange: "\(log) would show \(asked): \(command)")
     // A container's output is there already if one of its two logs is.
-    if !observations.isHeard(member) { missing.command = access.readyCommand(for: member, component: component) }
+    if !observations.log.isHeard(member) { missing.command = access.readyCommand(for: member, component: component) }
     return missing
   }
 }
@@ -147,7 +148,7 @@ struct CoverageReader {
 extension Observations {
   /// Patroni logs that it follows a leader whether or not any WAL arrives.
   fileprivate func isReplicationPresumed(_ member: String) -> Bool {
-    let end = end(of: member)
+    let end = conditions.end(of: member)
     return end.isNamed && end.part == .follower && !end.isReplicationShown
   }
 }

@@ -1,7 +1,7 @@
 import Model
 
 /// Findings outside of incidents: the quality of the log, clocks, and trouble without consequences.
-struct LogFindings {
+struct LogFindings: ReadsObservations {
   static let meanings: Glossary = """
     dcs_single_member: The DCS has only one member
       If it fails, the whole database cluster stops accepting writes.
@@ -91,7 +91,7 @@ struct LogFindings {
 
   /// What `patronictl list` shows, as far as no incident explains it.
   private var listedTroubles: [Finding] {
-    guard !incidents.contains(where: { $0.status == .ongoing }), let listing = observations.listing,
+    guard !incidents.contains(where: { $0.status == .ongoing }), let listing = conditions.listing,
       incidents.isEmpty || listing.isLatest
     else { return [] }
     let told = incidents.filter { $0.status != .resolved }.flatMap {
@@ -115,13 +115,13 @@ struct LogFindings {
 
   /// Clocks that are wrong by more than their uncertainty; less than a second may be a collector's delay.
   private var skewedClocks: [Finding] {
-    zip(observations.sources, observations.clocks).compactMap { source, clock in
+    zip(log.sources, log.clocks).compactMap { source, clock in
       guard clock.offsetFrom == .inferred, let offset = clock.offset, let lower = clock.lower, let upper = clock.upper,
         abs(offset) >= 1, lower > 0 || upper < 0
       else { return nil }
       let direction = offset > 0 ? "ahead of" : "behind"
       let seconds = tenthsText(abs(offset))
-      let member = observations.directory.canonical(source.name)
+      let member = log.directory.canonical(source.name)
       return observations.finding(.clockSkew, .warning, member: member, confidence: 0.9, by: []) {
         "The clock of \(source.name) is \(seconds) \(direction) the others; the times in this report are corrected."
       }
@@ -131,13 +131,13 @@ struct LogFindings {
   private var missingSources: [Finding] {
     // The missing lines may still follow.
     guard !options.goesOn else { return [] }
-    let missing = observations.directory.members.filter { member in
+    let missing = log.directory.members.filter { member in
       let isKnown = options.earlier?.heardMembers.contains(member) ?? false
-      return !isKnown && !observations.isHeard(member)
+      return !isKnown && !log.isHeard(member)
     }
     guard !missing.isEmpty else { return [] }
 
-    let naming = observations.mentions(of: Set(missing))
+    let naming = log.mentions(of: Set(missing))
     return missing.map { member in
       observations.finding(.missingSource, .warning, member: member, confidence: 0.9, by: [naming[member]]) {
         "Other logs mention \(member), but its own log is missing."
@@ -148,7 +148,7 @@ struct LogFindings {
   /// Logs that begin or end during an incident: all of them, or a single file.
   private var truncatedLogs: [Finding] {
     let periods = incidents.map(\.period)
-    let all = observations.edges()
+    let all = log.edges()
     var findings: [Finding] = []
     func add(_ member: String?, by line: Occurrence?, _ summary: () -> String) {
       findings.append(observations.finding(.truncatedLog, .info, member: member, confidence: 0.9, by: [line], summary))
@@ -159,17 +159,17 @@ struct LogFindings {
     if !options.goesOn, incidents.contains(where: \.endsUnseen) {
       add(nil, by: all.last) { "The log ends during an incident and does not show how it ended." }
     }
-    for member in observations.directory.members {
-      guard !periods.isEmpty, let source = observations.directory.source(of: member),
-        case let times = observations.coverage.times(of: source), let first = times.first, let last = times.last
+    for member in log.directory.members {
+      guard !periods.isEmpty, let source = log.directory.source(of: member),
+        case let times = tracks.coverage.times(of: source), let first = times.first, let last = times.last
       else { continue }
-      switch observations.missingPart(of: source, incidents: periods) {
+      switch silences.missingPart(of: source, incidents: periods) {
       case .beginning where options.earlier?.heardMembers.contains(member) != true:
-        add(member, by: observations.edges(of: source).first) {
+        add(member, by: log.edges(of: source).first) {
           "The log of \(member) begins at \(first.timeOfDay), after the beginning of an incident that other logs show."
         }
-      case .end where periods.contains { $0.to ?? observations.lastAt > last }:
-        add(member, by: observations.edges(of: source).last) {
+      case .end where periods.contains { $0.to ?? log.lastAt > last }:
+        add(member, by: log.edges(of: source).last) {
           "The log of \(member) ends at \(last.timeOfDay), before the end of an incident that other logs show."
         }
       default: break
@@ -182,9 +182,9 @@ struct LogFindings {
 
   /// Trouble of the DCS in which no leader stepped down or needed failsafe mode, and its lack of redundancy.
   private var store: [Finding] {
-    let store = observations.store
+    let store = tracks.store
     // A single member of the DCS without a leader may be cut off itself.
-    let isSeenWhole = store.storeSources.count > 1 || observations.has(.lostQuorum)
+    let isSeenWhole = store.storeSources.count > 1 || tracks.has(.lostQuorum)
     let leaderless = store.withoutQuorum.first { span in
       !isInsideIncident(span.window) && (span.window.seconds ?? .infinity) > Slack.burst
     }
@@ -193,7 +193,7 @@ struct LogFindings {
       store.storeSources.count > 1
         && !store.withoutQuorum.contains { $0.window.widened(bySeconds: StoreTime.aftermath).contains(loss.at) }
     }
-    let slow = observations.episode(.storeDelay)?.outside(outages)?.atLeast(5)
+    let slow = tracks.episode(.storeDelay)?.outside(outages)?.atLeast(5)
     let cut = store.unreachable.filter { !isInsideIncident($0.window) }
     let findings = [
       (isSeenWhole ? leaderless : nil).map { span in
@@ -202,10 +202,10 @@ struct LogFindings {
         }.ended(if: span.window.to != nil)
       },
       lost.map { loss in
-        let lines = [observations.storeFailure(at: loss), loss].distinct
+        let lines = [tracks.storeFailure(at: loss), loss].distinct
         return observations.finding(.dcsMemberLost, .warning, by: lines) {
           store.lossText([loss]) + (keepsQuorum(loss) ? "; the DCS kept its quorum." : ".")
-            + (observations.lastWords(at: loss).map { " " + $0 } ?? "")
+            + (tracks.lastWords(at: loss).map { " " + $0 } ?? "")
         }
       },
       slow.map { slow in
@@ -226,36 +226,36 @@ struct LogFindings {
 
   /// Whether one server failed one request, which Patroni then sent to the next.
   private func isOneRequest(_ cut: StoreHistory.Unreachable) -> Bool {
-    cut.by[.host] != nil && observations.episode(.storeDenial, of: cut.member, in: cut.window)?.atLeast(2) == nil
+    cut.by[.host] != nil && tracks.episode(.storeDenial, of: cut.member, in: cut.window)?.atLeast(2) == nil
   }
 
   /// The only member that could not use the DCS.
   private func unusableStore(_ cuts: [StoreHistory.Unreachable]) -> Finding? {
     guard Set(cuts.map(\.member)).count == 1,
       let cut = cuts.first(where: { $0.window.to == nil })
-        ?? cuts.first(where: { !observations.isOfStartup($0.by) && !isOneRequest($0) })
+        ?? cuts.first(where: { !observations.context.isOfStartup($0.by) && !isOneRequest($0) })
     else { return nil }
-    let denials = observations.episode(.storeDenial, of: cut.member, in: cut.window)
+    let denials = tracks.episode(.storeDenial, of: cut.member, in: cut.window)
     let isOpen = cut.window.to == nil
     // A standby's next request may succeed if only the last one before the end of the log failed.
     let isOneFailure =
       isOpen && cuts.count == 1 && denials?.atLeast(2) == nil
-      && observations.lastAt.seconds(since: cut.window.from) < observations.timing.retryTimeout
-    if isOneFailure, cut.member != observations.leadership.terms.last?.member, writes == .work {
+      && log.lastAt.seconds(since: cut.window.from) < tracks.timing.retryTimeout
+    if isOneFailure, cut.member != tracks.leadership.terms.last?.member, writes == .work {
       return nil
     }
     return observations.finding(.dcsUnreachable, .warning, member: cut.member, by: [cut.by]) {
       // The DCS may have answered, but the lock was gone or somebody else's.
       let failure =
-        observations.shows(.renewalFailure, cut.by)
+        tracks.shows(.renewalFailure, cut.by)
         ? "renew the leader lock"
-        : observations.has(.storeError, of: cut.member, in: cut.window) ? "use the DCS" : "reach the DCS"
+        : tracks.has(.storeError, of: cut.member, in: cut.window) ? "use the DCS" : "reach the DCS"
       let time =
         isOpen
         ? "from \(cut.window.from.timeOfDay) on"
         : "for a short time" + (cut.window.from.isDated ? " at \(cut.window.from.timeOfDay.prefix(8))" : "")
       let refusal =
-        observations.episode(.storeRefusal, of: cut.member, in: cut.window).flatMap { StoreRefusal($0.last) }.map {
+        tracks.episode(.storeRefusal, of: cut.member, in: cut.window).flatMap { StoreRefusal($0.last) }.map {
           ": \($0.reason)"
         } ?? ""
       return "\(cut.member) could not \(failure) \(time)\(refusal)."
@@ -264,38 +264,38 @@ struct LogFindings {
 
   /// Agents that were killed and restarted before another member took over, while their servers kept running.
   private var killedAgents: [Finding] {
-    observations.directory.members.compactMap { member in
-      guard let kills = observations.episode(.orphanedServer, of: member)?.outside(outages) else { return nil }
+    log.directory.members.compactMap { member in
+      guard let kills = tracks.episode(.orphanedServer, of: member)?.outside(outages) else { return nil }
       return observations.finding(.patroniKilled, .warning, member: member, by: kills.evidence) {
-        "\(observations.agentName) on \(member) was killed while PostgreSQL kept running; no other member took over."
+        "\(tracks.agentName) on \(member) was killed while PostgreSQL kept running; no other member took over."
       }
     }
   }
 
   /// The last time at which each standby stood still for so long that its key in the DCS expired.
   private var frozenStandbys: [Finding] {
-    observations.directory.members.compactMap { member in
-      let pause = observations.standstills(of: member).last {
-        $0.last.statedRole == .replica && $0.silence.seconds ?? 0 > observations.timing.pace(of: member).expiry
+    log.directory.members.compactMap { member in
+      let pause = tracks.standstills(of: member).last {
+        $0.last.statedRole == .replica && $0.silence.seconds ?? 0 > tracks.timing.pace(of: member).expiry
       }
       return pause.map { pause in
         observations.finding(.standbyStalled, .warning, member: member, by: [pause.last]) {
-          "\(observations.agentName) on \(member), or its whole host, stood still\(pause.silence.lengthText) and could not have taken over."
+          "\(tracks.agentName) on \(member), or its whole host, stood still\(pause.silence.lengthText) and could not have taken over."
         }.ended(if: pause.silence.to != nil)
       }
     }
   }
 
   private var standbyLeader: Finding? {
-    guard let term = observations.leadership.terms.last, term.isStandbyLeader else { return nil }
+    guard let term = tracks.leadership.terms.last, term.isStandbyLeader else { return nil }
     return observations.finding(.standbyLeader, .info, member: term.member, by: [term.began]) {
       "\(term.member) is the leader of a standby cluster, which does not accept writes by design."
     }
   }
 
   private func nearWraparound(among risks: [RiskSpan]) -> Finding? {
-    guard risks.contains(where: { $0.risk.code == .wraparound && $0.end == nil }), !observations.has(.wraparound),
-      let warnings = observations.episode(.nearWraparound), case let last = warnings.last
+    guard risks.contains(where: { $0.risk.code == .wraparound && $0.end == nil }), !tracks.has(.wraparound),
+      let warnings = tracks.episode(.nearWraparound), case let last = warnings.last
     else { return nil }
     let member = Unnamed.name(last.member)
     return observations.finding(.transactionWraparound, .warning, member: member, by: warnings.evidence) {
@@ -305,10 +305,10 @@ struct LogFindings {
 
   /// Members that had been running and were rebuilt without an incident, so on purpose.
   private var rebuiltMembers: [Finding] {
-    observations.directory.members.compactMap { member in
-      let done = observations.last(.copied, of: member)
+    log.directory.members.compactMap { member in
+      let done = observations.tracks.last(.copied, of: member)
       guard let done, !incidents.contains(where: { $0.window.contains(done.at) }),
-        let lived = observations.agents[member]?.firstRound(after: Window.always.from), lived.at < done.at
+        let lived = tracks.agents[member]?.firstRound(after: Window.always.from), lived.at < done.at
       else { return nil }
       return observations.finding(.reinitRan, .info, member: member, by: [done]) {
         "\(member) was rebuilt from another member."

@@ -16,7 +16,7 @@ package struct Outlook: Sendable {
   package init?(of log: CorrelatedLog, _ report: Report, sources: [SourceSummary], after earlier: Chain?) {
     guard let end = log.grounds.end else { return nil }
     concern = log.concern(in: report)
-    hasHeartbeats = log.observations.agents.values.contains(where: \.pace.isObserved)
+    hasHeartbeats = log.tracks.agents.values.contains(where: \.pace.isObserved)
     let programs = sources.flatMap { source in source.components.map { (source.source, $0) } }
     chain =
       ChainReader(

@@ -2,7 +2,7 @@ import Algorithms
 import Model
 
 /// The findings that keep a cluster from an all-clear, besides those on single members, which its end state has.
-struct Reservations {
+struct Reservations: ReadsObservations {
   static let meanings: Glossary = """
     at_risk: Writes work, but the next fault may stop them
       Something that a failover needs is missing at the end of the log, or an outage is near.
@@ -33,7 +33,7 @@ struct Reservations {
   /// Why the input as a whole proves nothing.
   let doubt: String?
 
-  var leader: String? { Unnamed.name(observations.leadership.terms.last?.member) }
+  var leader: String? { Unnamed.name(tracks.leadership.terms.last?.member) }
 
   var all: [Finding] {
     // No answer shows these.
@@ -43,9 +43,9 @@ struct Reservations {
     guard end.isAtWork else { return (incidents.isEmpty ? listed : []) + [undatedFailover].compactMap(\.self) }
     let present = [
       namesakes, finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,
-      finding(.partialView, by: observations.lock.spans.last?.latest, observations.disagreement),
+      finding(.partialView, by: tracks.lock.spans.last?.latest, conditions.disagreement),
       unmanagedLeader, weakDCS, lostSynchrony,
-      finding(.atRisk, by: observations.proxies.stranded, observations.strandedProxy),
+      finding(.atRisk, by: tracks.proxies.stranded, conditions.strandedProxy),
       recreation, failingDisk, crashLoop, refusedReplication ?? lockedOutRole,
       failingContact, failingClient ?? abandonedClient, undatedFailover,
     ].compactMap(\.self)
@@ -60,24 +60,24 @@ struct Reservations {
   /// Those that ask about trouble which has ended.
   var past: [Finding] {
     (unexplained + [abandonedClient, undatedFailover].compactMap(\.self)).filter { finding in
-      finding.evidence.last?.at.map { observations.lastAt > $0 + Horizon.series } ?? true
+      finding.evidence.last?.at.map { log.lastAt > $0 + Horizon.series } ?? true
     }
   }
 
   func finding(_ code: FindingCode, by line: Occurrence?, _ clause: String?) -> Finding? {
     clause.map {
-      Finding(code, member: Unnamed.name(line?.member), by: line.map { [observations.evidence($0)] } ?? [], $0)
+      Finding(code, member: Unnamed.name(line?.member), by: line.map { [tracks.evidence($0)] } ?? [], $0)
     }
   }
 
   /// Each member that has a log must be on time in it.
   private var unheardMember: Finding? {
-    finding(.openQuestion, by: nil, end.members.firstNonNil(observations.missingRounds))
+    finding(.openQuestion, by: nil, end.members.firstNonNil(silences.missingRounds))
   }
 
   private var namesakes: Finding? {
-    guard let leader, let beats = observations.agents[leader]?.namesakes,
-      case let names = beats.map({ observations.name(of: $0.source) }).distinct.sorted(), names.count > 1
+    guard let leader, let beats = tracks.agents[leader]?.namesakes,
+      case let names = beats.map({ log.name(of: $0.source) }).distinct.sorted(), names.count > 1
     else { return nil }
     return finding(
       .partialView,
@@ -88,7 +88,7 @@ struct Reservations {
 
   /// What holds whether or not writes are shown to work.
   private var listed: [Finding] {
-    let listing = observations.listing
+    let listing = conditions.listing
     guard end.doWritesWork || listing?.lacksLeader != true && listing?.outage == nil else { return [] }
     var found = [
       finding(.atRisk, by: listing?.troubles.first?.by ?? listing?.pause ?? listing?.lastRow, listing?.weakness)
@@ -112,9 +112,9 @@ struct Reservations {
 
   /// A client whose failures prove no outage, and reach the end of the log.
   var failingClient: Finding? {
-    let lasting = writes.unexplained.last { end.present == nil ? writes.isUnended($0) : observations.goesOn($0) }
+    let lasting = writes.unexplained.last { end.present == nil ? writes.isUnended($0) : tracks.goesOn($0) }
     guard var question = lasting.flatMap(notes.question) else {
-      guard end.present == nil, let line = observations.untimedClientFailure else { return nil }
+      guard end.present == nil, let line = conditions.untimedClientFailure else { return nil }
       return Finding(
         .openQuestion,
         by: [line],
@@ -135,7 +135,7 @@ struct Reservations {
   private var notes: ClientNotes { ClientNotes(observations: observations, writes: writes) }
 
   private var undatedFailover: Finding? {
-    observations.undatedFailover.map {
+    conditions.undatedFailover.map {
       Finding(.openQuestion, by: [$0.by], "the proxy shows a failover from \($0.old) to \($0.new), without its time")
     }
   }
@@ -143,9 +143,9 @@ struct Reservations {
   // MARK: - The lead
 
   private var unmanagedLeader: Finding? {
-    guard let last = observations.primaryWithoutLock else {
-      let pause = observations.maintenance.spans.last?.began
-      return observations.isPaused
+    guard let last = conditions.primaryWithoutLock else {
+      let pause = tracks.maintenance.spans.last?.began
+      return conditions.isPaused
         ? finding(.atRisk, by: pause, "the cluster is paused: no standby takes over automatically") : nil
     }
     if last.reason == .paused, let member = last.member, let leader, leader != member {
@@ -159,7 +159,7 @@ struct Reservations {
   }
 
   private var regainedLock: Finding? {
-    guard let lock = observations.leadership.terms.last?.began, lock.reason == .alreadyPrimary, let name = lock.member
+    guard let lock = tracks.leadership.terms.last?.began, lock.reason == .alreadyPrimary, let name = lock.member
     else { return nil }
     return finding(
       .openQuestion,
@@ -169,7 +169,7 @@ struct Reservations {
   }
 
   private var secondPromotion: Finding? {
-    guard let lock = observations.promotion(after: .leader), let name = lock.member else { return nil }
+    guard let lock = conditions.promotion(after: .leader), let name = lock.member else { return nil }
     return finding(
       .openQuestion,
       by: lock,
@@ -179,10 +179,10 @@ struct Reservations {
 
   /// A time longer than `ttl` in which nobody showed the lock, and after which the leader had to take it anew.
   private var expiredLock: Finding? {
-    let pauses = observations.lock.shown.adjacentPairs().filter {
-      $0.state != .free && $1.began?.marks(.lockTaken) == true
+    let pauses = tracks.lock.shown.adjacentPairs().filter {
+      $0.state != .free && tracks.shows(.lockTaken, $1.began)
     }
-    guard let (before, after) = pauses.last, let end = before.to, after.from > end + observations.timing.ttl else {
+    guard let (before, after) = pauses.last, let end = before.to, after.from > end + tracks.timing.ttl else {
       return nil
     }
     return finding(
@@ -194,13 +194,13 @@ struct Reservations {
 
   /// Requests that have not failed for long enough to call a member cut off; one failure of one standby is no news.
   private var failingContact: Finding? {
-    guard observations.store.unreachable.contains(where: { $0.window.to == nil }) else { return nil }
-    let cutOff = observations.storeAtEnd.cutOff
+    guard tracks.store.unreachable.contains(where: { $0.window.to == nil }) else { return nil }
+    let cutOff = conditions.storeAtEnd.cutOff
     let names = end.members.filter {
       cutOff.contains($0.name) && $0.agent == nil && ($0.dcs == nil || $0.part == .leader)
     }.map(\.name)
     guard names.count > 1 || names.first == leader || findings.contains(where: { $0.code == .dcsUnreachable }),
-      let cut = observations.store.unreachable.first(where: { $0.window.to == nil && names.contains($0.member) })
+      let cut = tracks.store.unreachable.first(where: { $0.window.to == nil && names.contains($0.member) })
     else { return nil }
     return finding(
       .atRisk,
@@ -211,19 +211,19 @@ struct Reservations {
 
   /// If the log ends soon after the loss of one member, the whole cluster may have been stopped.
   private var weakDCS: Finding? {
-    guard let end = observations.edges().last?.at else { return nil }
-    if let loss = observations.store.withoutQuorum.last, loss.window.to == nil,
-      !observations.isLockKept(after: loss.window.from)
+    guard let end = log.edges().last?.at else { return nil }
+    if let loss = tracks.store.withoutQuorum.last, loss.window.to == nil,
+      !conditions.isLockKept(after: loss.window.from)
     {
       return finding(.atRisk, by: loss.by, "the DCS has lost its quorum: until it is back, no member can become leader")
     }
-    let isOnlyMember = observations.store.singleMember != nil
-    let lost = observations.store.lostMembers.filter {
-      observations.store.lostMembers.count > 1 || isOnlyMember || end.seconds(since: $0.by.at) >= StoreTime.lossNoticed
-        || observations.shows(.exit, $0.by) && observations.isLockKept(after: $0.by.latest)
+    let isOnlyMember = tracks.store.singleMember != nil
+    let lost = tracks.store.lostMembers.filter {
+      tracks.store.lostMembers.count > 1 || isOnlyMember || end.seconds(since: $0.by.at) >= StoreTime.lossNoticed
+        || tracks.shows(.exit, $0.by) && conditions.isLockKept(after: $0.by.latest)
     }
     guard let first = lost.first else { return nil }
-    if isOnlyMember, !observations.hasStoreMajority {
+    if isOnlyMember, !conditions.hasStoreMajority {
       return finding(
         .atRisk,
         by: first.by,
@@ -231,7 +231,7 @@ struct Reservations {
       )
     }
     let clause =
-      lost.count > 1 && !observations.hasStoreMajority
+      lost.count > 1 && !conditions.hasStoreMajority
       ? "\(listText(lost.map(\.name))), members of the DCS, are missing: without a majority of them, nobody can lead"
       : "\(first.name), a member of the DCS, is missing: losing another one may stop the cluster"
     return finding(.atRisk, by: first.by, clause)

@@ -1,18 +1,18 @@
 import Model
 
 /// Finds settings that lines print, and those that can be inferred from the times of lines.
-struct SettingsReader {
+struct SettingsReader: ReadsObservations {
   let observations: Observations
   let incidents: [IncidentFacts]
 
   func settings() -> [ObservedSetting] {
     let proxy = ProxySettings(observations: observations, incidents: incidents)
     var known =
-      (observations.manager == .patroni ? patroniSettings : []) + proxy.settings() + poolerSettings
-      + observations.serverSettings
+      (tracks.manager == .patroni ? patroniSettings : []) + proxy.settings() + poolerSettings
+      + tracks.serverSettings
     // What a line prints is newer than a file, and a file is more exact than what times suggest.
-    for written in observations.configuration.settings
-    where written.component != "patroni" || observations.timing.isAsConfigured {
+    for written in log.configuration.settings
+    where written.component != "patroni" || tracks.timing.isAsConfigured {
       let place = known.firstIndex { $0.component == written.component && $0.setting == written.setting }
       guard let place else { known.append(written); continue }
       let isPossible = written.lower.map { $0 >= known[place].lower ?? $0 && $0 <= known[place].upper ?? $0 } ?? true
@@ -24,7 +24,7 @@ struct SettingsReader {
         "loop_wait + 2 × retry_timeout is more than ttl: the leader lock may expire while Patroni still tries to renew "
         + "it."
     }
-    return known + observations.brokenRules
+    return known + tracks.brokenRules
   }
 
 }
@@ -33,7 +33,7 @@ extension Observations {
 
   /// A number that a line prints, which is also both its bounds.
   func logged(_ name: SettingName, exactly number: Int, by line: Occurrence) -> ObservedSetting {
-    var setting = logged(name.component, name.setting, String(number), by: line)
+    var setting = tracks.logged(name.component, name.setting, String(number), by: line)
     (setting.lower, setting.upper) = (Double(number), Double(number))
     return setting
   }
@@ -53,7 +53,7 @@ extension Observations {
       lower: lower.roundedToMilliseconds,
       upper: upper.roundedToMilliseconds,
       from: .inferred,
-      evidence: lines.map(evidence)
+      evidence: lines.map(tracks.evidence)
     )
   }
 }

@@ -16,14 +16,14 @@ struct WritesStop: Sendable {
     guard let old = facts.oldPrimary else { return }
     let demoting = facts.episode(.stepDown, of: old)?.because(.dcs)?.first
     if let demoting, abs(demoting.at.seconds(since: graph.from)) < Slack.client + Slack.stamp,
-      let loss = facts.store.unreachable(for: old, in: facts.window).first
+      let loss = facts.tracks.store.unreachable(for: old, in: facts.window).first
     {
       let outage = Window(from: loss.window.from, to: graph.wait(.store)?.end)
       judgeDemotion(at: demoting.at, in: outage, hadFailsafe: facts.failedFailsafe(before: demoting) != nil, values)
     } else if let fault = facts.milestones.faultAt,
-      let down = facts.proxies.firstDown(of: old, in: Window(from: fault, to: graph.to)),
+      let down = facts.tracks.proxies.firstDown(of: old, in: Window(from: fault, to: graph.to)),
       abs(down.at.seconds(since: graph.from)) < Slack.client, down.at.seconds(since: fault) > Slack.stamp,
-      facts.observations.serverState(of: old, at: down.at).isWritable
+      facts.tracks.serverState(of: old, at: down.at).isWritable
     {
       judgeExclusion(after: down.at.seconds(since: fault), by: down.by, values: values)
     }

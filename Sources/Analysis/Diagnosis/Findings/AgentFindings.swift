@@ -29,36 +29,36 @@ extension FindingDetectors {
   var patroniStartFailed: Finding? {
     guard let line = facts.episode(.failedAgentStart)?.last else { return nil }
     return facts.finding(.patroniStartFailed, .critical, member: line.member, by: [line]) {
-      "\(facts.agentName) on \(line.member ?? "a member") cannot start."
+      "\(facts.tracks.agentName) on \(line.member ?? "a member") cannot start."
     }
   }
 
   var patroniKilled: Finding? {
     if let change = facts.draft.changes.first, !change.isPlanned, let stall = facts.silence, stall.extent == .agentOnly
     {
-      let last = facts.agents[change.oldPrimary]?.lastSign(upTo: stall.window.from)
+      let last = facts.tracks.agents[change.oldPrimary]?.lastSign(upTo: stall.window.from)
       let lines = [stall.killed ?? last, stall.lifeSign]
       let confidence = stall.killed == nil ? 0.85 : 0.95
       return facts.finding(.patroniKilled, .warning, member: change.oldPrimary, confidence: confidence, by: lines) {
         let condition = stall.isDead.map { $0 ? "dead" : "frozen" } ?? "dead or frozen"
-        return "\(facts.agentName) on \(change.oldPrimary) was \(condition) while PostgreSQL kept running."
+        return "\(facts.tracks.agentName) on \(change.oldPrimary) was \(condition) while PostgreSQL kept running."
       }
     }
     if let killed = facts.episode(.orphanedServer)?.first {
       return facts.finding(.patroniKilled, .warning, member: killed.member, by: [killed]) {
-        "\(facts.agentName) on \(killed.member ?? "a member") was killed while PostgreSQL kept running."
+        "\(facts.tracks.agentName) on \(killed.member ?? "a member") was killed while PostgreSQL kept running."
       }
     }
     // Nothing listened on the port that the proxy's check asks, although PostgreSQL kept running.
     guard facts.kind == .routingOutage, let absence = facts.agentAbsences.first else { return nil }
     return facts.finding(.patroniKilled, .warning, member: absence.member, confidence: 0.8, by: absence.evidence) {
-      "\(facts.agentName) on \(absence.member) was down for a while; PostgreSQL kept running."
+      "\(facts.tracks.agentName) on \(absence.member) was down for a while; PostgreSQL kept running."
     }
   }
 
   var watchdogUnavailable: Finding? {
     guard let line = facts.episode(.missingWatchdog)?.first else { return nil }
-    let member = facts.observations.shows(.unfitPeer, line) ? line[.member] : line.member
+    let member = facts.tracks.shows(.unfitPeer, line) ? line[.member] : line.member
     return facts.finding(.watchdogUnavailable, .info, member: member, by: [line]) {
       "The watchdog of \(member ?? "a member") is not active."
     }

@@ -91,13 +91,13 @@ extension FindingDetectors {
 
   var slowProxyDetection: Finding? {
     guard let old = facts.oldPrimary, let fault = facts.milestones.faultAt,
-      let down = facts.proxies.firstDown(of: old, in: Window(from: fault, to: facts.window.to)),
+      let down = facts.tracks.proxies.firstDown(of: old, in: Window(from: fault, to: facts.window.to)),
       down.at.seconds(since: fault) >= Horizon.delay,
       [.failover, .splitBrain, .switchover, .primaryOutage].contains(facts.kind)
     else { return nil }
     let wait = Window(from: fault, to: down.at)
     // A proxy that was started meanwhile had to begin its checks again.
-    guard facts.proxies.starts.within(wait).isEmpty else { return nil }
+    guard facts.tracks.proxies.starts.within(wait).isEmpty else { return nil }
     let sent = facts.last(.forwarded, in: wait)
     return facts.finding(.slowProxyDetection, .warning, member: old, confidence: 0.9, by: [sent, down.by]) {
       "The proxy needed \(Int(down.at.seconds(since: fault).rounded())) s to mark \(old) DOWN."
@@ -118,16 +118,16 @@ extension FindingDetectors {
   /// address or cannot reach the new one.
   var proxyMissedPrimary: Finding? {
     guard let member = facts.newPrimary ?? facts.change?.newPrimary, let since = facts.milestones.writableAt,
-      let span = facts.proxies.withoutServer.last(where: { $0.window.to.map { $0 > since } ?? true })
+      let span = facts.tracks.proxies.withoutServer.last(where: { $0.window.to.map { $0 > since } ?? true })
     else { return nil }
     let from = max(since, span.window.from)
-    let to = span.window.to ?? facts.lastAt
+    let to = span.window.to ?? facts.log.lastAt
     let meanwhile = Window(from: from, to: to)
     // A proxy that is restarted takes all servers for UP.
-    let isRestarted = !facts.proxies.starts.within(meanwhile).isEmpty
-    let beat = facts.agents[member]?.lastLead(in: Window(from: from + Slack.tick, to: to))
+    let isRestarted = !facts.tracks.proxies.starts.within(meanwhile).isEmpty
+    let beat = facts.tracks.agents[member]?.lastLead(in: Window(from: from + Slack.tick, to: to))
     // A client that can write has found the primary.
-    let isFound = !facts.clients.writesSucceeded.within(Window(from: from + Slack.stamp, to: to)).isEmpty
+    let isFound = !facts.tracks.clients.writesSucceeded.within(Window(from: from + Slack.stamp, to: to)).isEmpty
     guard to.seconds(since: from) >= ProxyTime.checks, span.window.to == nil || isRestarted, !isFound, let beat
     else { return nil }
     let outcome = span.window.to.map { "marked it UP only at \($0.timeOfDay), after a restart" }
@@ -137,7 +137,7 @@ extension FindingDetectors {
   }
 
   var flappingServers: [Finding] {
-    let inside = facts.proxies.transitions.within(facts.window)
+    let inside = facts.tracks.proxies.transitions.within(facts.window)
     let byServer = Dictionary(grouping: inside) { "\($0.backend)/\($0.server)" }
     return byServer.sorted { $0.key < $1.key }.compactMap { name, transitions in
       // HAProxy may report a server again that is already down, in maintenance or without an address.
@@ -157,10 +157,10 @@ extension FindingDetectors {
       connection.at.seconds(since: routed) > Slack.client, facts.kind != .replicaOutage
     else { return nil }
     let before = Window(from: routed - ProxyTime.poolerAttempt, to: connection.at + Slack.burst)
-    let dead = facts.poolers.serverClosed.within(before).last {
+    let dead = facts.tracks.poolers.serverClosed.within(before).last {
       [.crashed, .connectFailed, .connectTimeout, .loginFailed].contains($0.reason)
     }
-    let refused = facts.poolers.clientsFailed.within(before).last { $0.reason == .serverLogin }
+    let refused = facts.tracks.poolers.clientsFailed.within(before).last { $0.reason == .serverLogin }
     guard dead != nil || refused != nil else { return nil }
     return facts.finding(.poolerStuck, .warning, by: [dead, refused, connection]) {
       "The pooler reconnected \(Int(connection.at.seconds(since: routed).rounded())) s after the proxy had a working "
@@ -193,7 +193,7 @@ extension FindingDetectors {
   }
 
   var rowCountChanged: Finding? {
-    let clients = facts.clients
+    let clients = facts.tracks.clients
     guard facts.change != nil, let outage = facts.writeOutages.first, let lastGood = outage.lastGood,
       let before = clients.readsSucceeded.before(index: outage.failures.first?.index ?? Int.max)
         .last(upTo: outage.window.from + Slack.printedAge),

@@ -73,7 +73,7 @@ extension Observations {
       member: member,
       summary: Unnamed.capitalised(summary()),
       confidence: confidence,
-      evidence: evidence(lines.compactMap { $0 })
+      evidence: tracks.evidence(lines.compactMap { $0 })
     )
   }
 }

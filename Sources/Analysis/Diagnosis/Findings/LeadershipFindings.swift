@@ -52,7 +52,7 @@ extension FindingDetectors {
     let evidence = (loss ?? [signs.loss.exit] + interruption.map { $0 }).compactMap { $0 }
     guard !evidence.isEmpty else { return nil }
     return facts.finding(.leaderLost, .critical, member: old, by: evidence) {
-      facts.manager.hasLock
+      facts.tracks.manager.hasLock
         ? "The leader \(old) disappeared or stopped renewing its lock." : "The primary \(old) disappeared."
     }
   }
@@ -60,7 +60,7 @@ extension FindingDetectors {
   /// A leader that hands over on request still answers the candidates.
   private var unnamedLeaderLost: Finding? {
     guard let change = facts.change, !change.isPlanned,
-      case let race = Window(from: change.acquiredAt - facts.timing.lateRound, to: change.acquiredAt),
+      case let race = Window(from: change.acquiredAt - facts.tracks.timing.lateRound, to: change.acquiredAt),
       let question = facts.episode(.silentPeer, in: race)?.last
     else { return nil }
     return facts.finding(.leaderLost, .critical, confidence: 0.7, by: [question]) {
@@ -85,7 +85,7 @@ extension FindingDetectors {
     facts.draft.all(.strayPrimary).first.map { stray in
       facts.finding(.dualPrimary, .critical, member: stray.member, by: stray.evidence) {
         "\(stray.member ?? "A member") accepted writes\(stray.window.lengthText)"
-          + "\(facts.manager.hasLock ? " without the leader lock" : "") while "
+          + "\(facts.tracks.manager.hasLock ? " without the leader lock" : "") while "
           + "\(facts.oldPrimary ?? "another member") was the leader."
       }
     }
@@ -93,10 +93,10 @@ extension FindingDetectors {
 
   var clusterPaused: Finding? {
     guard [.primaryOutage, .failover, .dcsOutage, .splitBrain].contains(facts.kind) else { return nil }
-    let pause = facts.observations.pause(in: Window(from: facts.start, to: facts.draft.serviceEnd ?? facts.window.to))
+    let pause = facts.conditions.pause(in: Window(from: facts.start, to: facts.draft.serviceEnd ?? facts.window.to))
     guard !pause.isEmpty else { return nil }
     return facts.finding(.clusterPaused, .warning, by: pause) {
-      "The cluster is paused (maintenance mode): \(facts.agentName) promotes no standby automatically."
+      "The cluster is paused (maintenance mode): \(facts.tracks.agentName) promotes no standby automatically."
     }
   }
 

@@ -9,7 +9,7 @@ extension FindingDetectors {
     // A former leader that refuses to take the lock again is a candidate like the others.
     let isLeaderRefused = facts.oldPrimary.map { facts.has(.declinedElection, of: $0) } ?? true
     let old = isLeaderRefused ? nil : facts.oldPrimary
-    let refusals = facts.directory.members.filter { $0 != old }.compactMap {
+    let refusals = facts.log.directory.members.filter { $0 != old }.compactMap {
       ownRefusal(of: $0) ?? reportedRefusal(of: $0)
     }
     // A member's own word is worth more than what others say about it.
@@ -36,7 +36,7 @@ extension FindingDetectors {
     for reason in Self.relevant {
       if let line = refused.because(reason)?.first { return (member, words(of: member, line), line) }
     }
-    let only = facts.observations.synchronousStandbys(upTo: facts.milestones.faultAt ?? facts.start).flatMap {
+    let only = facts.tracks.synchronousStandbys(upTo: facts.milestones.faultAt ?? facts.start).flatMap {
       names -> String? in
       guard !names.contains(member), member != facts.oldPrimary else { return nil }
       return names.isEmpty ? "there was none" : "only \(names.joined(separator: ", "))"

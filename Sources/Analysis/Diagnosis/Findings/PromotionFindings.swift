@@ -59,8 +59,8 @@ extension FindingDetectors {
       }
     }
     guard let change = facts.change, facts.milestones.writableAt == nil,
-      facts.lastAt.seconds(since: change.acquiredAt) > facts.timing.failover,
-      facts.servers[change.newPrimary]?.hasServerLog == true,
+      facts.log.lastAt.seconds(since: change.acquiredAt) > facts.tracks.timing.failover,
+      facts.tracks.servers[change.newPrimary]?.hasServerLog == true,
       let requested = facts.first(.promotion, of: change.newPrimary)
     else { return nil }
     return facts.finding(.promotionFailed, .critical, member: change.newPrimary, confidence: 0.7, by: [requested]) {
@@ -71,9 +71,9 @@ extension FindingDetectors {
   var timelineSwitch: Finding? {
     let timelines = facts.timelineIDs
     guard let line = timelines?.by ?? facts.last(.newTimeline), let timeline = line[.timeline],
-      line.marks(.newTimeline) || timelines?.from != nil
+      Sign.newTimeline.fits(line) || timelines?.from != nil
     else { return nil }
-    let member = line.marks(.newTimeline) ? line.member : facts.newPrimary
+    let member = Sign.newTimeline.fits(line) ? line.member : facts.newPrimary
     return facts.finding(.timelineSwitch, .info, member: member, by: [line]) {
       "\(member ?? "The new primary") started timeline \(timeline)."
     }
@@ -81,7 +81,7 @@ extension FindingDetectors {
 
   var timelineSkipped: Finding? {
     guard let selected = facts.last(.newTimeline), let to = selected.integer(.timeline) else { return nil }
-    let known = facts.observations.knownTimeline(upTo: selected.at)
+    let known = facts.changes.knownTimeline(upTo: selected.at)
     guard let known, let from = known.integer(.timeline), to > from + 1 else { return nil }
     return facts.finding(.timelineSkipped, .warning, by: [known, selected]) {
       "The log jumps from timeline \(from) to \(to): it does not show the promotion in between."

@@ -95,7 +95,7 @@ extension FindingDetectors {
         }
       }
       let ordered = facts.first(.reinitOrder, of: member, in: after)
-      let back = facts.observations.restoration(of: member, after: after.from)
+      let back = facts.conditions.restoration(of: member, after: after.from)
       guard let ordered, let back, back >= ordered.at else { return nil }
       return facts.finding(.reinitRan, .info, member: member, confidence: 0.9, by: [ordered]) {
         "\(member) was reinitialised and is replicating again."

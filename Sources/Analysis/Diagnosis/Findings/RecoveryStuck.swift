@@ -3,14 +3,14 @@ import Model
 extension FindingDetectors {
 
   var stuckRecoveries: [Finding] {
-    facts.directory.members.compactMap { member in
+    facts.log.directory.members.compactMap { member in
       pausedReplay(on: member) ?? stuckStart(of: member) ?? stuckRestore(on: member)
     }
   }
 
   /// Replay is paused: for a setting, or at the recovery target.
   private func pausedReplay(on member: String) -> Finding? {
-    guard let pause = facts.episode(.pausedReplay, of: member), facts.observations.isOpen(pause) else { return nil }
+    guard let pause = facts.episode(.pausedReplay, of: member), facts.tracks.isOpen(pause) else { return nil }
     let line = pause.last
     let why =
       line.reason == .parameters
@@ -22,10 +22,10 @@ extension FindingDetectors {
 
   /// The server has been starting for minutes when the log ends, without progress in redo.
   private func stuckStart(of member: String) -> Finding? {
-    guard let span = facts.servers[member]?.spans.last, span.state == .starting, let began = span.began,
+    guard let span = facts.tracks.servers[member]?.spans.last, span.state == .starting, let began = span.began,
       facts.window.contains(span.from)
     else { return nil }
-    guard let last = facts.observations.standstill(of: member, in: span) else { return nil }
+    guard let last = facts.tracks.standstill(of: member, in: span) else { return nil }
     return facts.finding(.recoveryStuck, .critical, member: member, confidence: 0.8, by: [began, last]) {
       "Recovery on \(member) had not finished after \(Int(last.at.seconds(since: span.from))) s."
     }

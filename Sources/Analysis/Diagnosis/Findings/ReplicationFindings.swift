@@ -102,10 +102,10 @@ extension FindingDetectors {
   }
 
   private func lastingBreak(of member: String) -> Finding? {
-    guard facts.observations.restoration(of: member, after: facts.draft.lossOf(member)) == nil,
-      facts.servers[member]?.finalState == .recovery,
-      let last = facts.replication[member]?.lastBreak,
-      !facts.observations.isOvercome(last), !facts.observations.mayStreamUnseen(member, since: last.at)
+    guard facts.conditions.restoration(of: member, after: facts.draft.lossOf(member)) == nil,
+      facts.tracks.servers[member]?.finalState == .recovery,
+      let last = facts.tracks.replication[member]?.lastBreak,
+      !facts.tracks.isOvercome(last), !facts.silences.mayStreamUnseen(member, since: last.at)
     else { return nil }
     return facts.finding(.replicationBroken, .warning, member: member, by: [last]) {
       "\(member) is running but not replicating."
@@ -114,7 +114,7 @@ extension FindingDetectors {
 
   /// A standby that kept running while its stream was down, although it had all it needed to follow.
   private func passingBreak(of member: String) -> Finding? {
-    guard facts.kind == .replicaOutage, let history = facts.servers[member],
+    guard facts.kind == .replicaOutage, let history = facts.tracks.servers[member],
       ![.missingWAL, .divergence, .standbyAhead].contains(where: { facts.has($0, of: member) })
     else { return nil }
     let breaks = facts.episode(.brokenStream, of: member)
@@ -122,7 +122,7 @@ extension FindingDetectors {
     let wasUp = history.spans.within(span).allSatisfy { $0.state == .recovery }
     guard wasUp, history.state(at: span.from) == .recovery, let breaks else { return nil }
     // Without a line about its return, this finding would have a standby restarted that may be streaming.
-    guard facts.isBack(member) || !facts.observations.mayStreamUnseen(member, since: breaks.last.at) else { return nil }
+    guard facts.isBack(member) || !facts.silences.mayStreamUnseen(member, since: breaks.last.at) else { return nil }
     return facts.finding(.replicationBroken, .warning, member: member, by: breaks.evidence) {
       "\(member) was running but not replicating for a while."
     }
@@ -140,8 +140,8 @@ extension FindingDetectors {
 
   var commitsWaiting: Finding? {
     guard let lack = facts.episode(.noSynchronousStandby), let member = lack.member else { return nil }
-    let isLeader = facts.observations.leadership.terms.last?.member == member
-    let goesOn = facts.status != .resolved && isLeader && facts.observations.commitsWait(on: member)
+    let isLeader = facts.tracks.leadership.terms.last?.member == member
+    let goesOn = facts.status != .resolved && isLeader && facts.conditions.commitsWait(on: member)
     return facts.finding(.commitsWaiting, goesOn ? .critical : .warning, member: member, by: lack.evidence) {
       "Commits on \(member) \(goesOn ? "wait" : "waited") for a synchronous standby."
     }

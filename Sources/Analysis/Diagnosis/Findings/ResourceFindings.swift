@@ -53,7 +53,7 @@ extension FindingDetectors {
 
   var connectionsExhausted: Finding? {
     guard let refusals = facts.lackOfConnections?.atLeast(facts.kind == .saturation ? 1 : 3) else { return nil }
-    let place = refusals.trouble == .poolerRefusal ? "the pooler" : refusals.member ?? "the server"
+    let place = Sign.poolerRefusal.fits(refusals.first) ? "the pooler" : refusals.member ?? "the server"
     return facts.finding(.connectionsExhausted, .critical, member: refusals.member, by: refusals.evidence) {
       "Connection slots ran out on \(place): \(refusals.refusedConnections)."
     }

@@ -70,9 +70,9 @@ extension FindingDetectors {
     """
 
   var failedStarts: [Finding] {
-    facts.directory.members.compactMap { member in
+    facts.log.directory.members.compactMap { member in
       let listed = facts.episode(.listedFailedStart, of: member)
-      let isLoop = facts.status != .resolved && facts.observations.keepsFailingInRedo(member)
+      let isLoop = facts.status != .resolved && facts.conditions.keepsFailingInRedo(member)
       guard let first = (facts.episode(isLoop ? .failedStart : .lastingFailedStart, of: member) ?? listed)?.first else {
         return nil
       }
@@ -88,7 +88,7 @@ extension FindingDetectors {
       facts.first(.stop, of: member) == nil
     else { return nil }
     return facts.finding(.postgresStalled, .critical, member: member, confidence: 0.7, by: stall.evidence) {
-      "PostgreSQL on \(member) is running but does not answer \(facts.agentName)."
+      "PostgreSQL on \(member) is running but does not answer \(facts.tracks.agentName)."
     }
   }
 
@@ -115,8 +115,8 @@ extension FindingDetectors {
   /// A start fetches the segment again, so only a record that is still bad after one counts as damage.
   private var brokenChain: [Finding] {
     guard let last = facts.badRecords.last, let member = last.member,
-      let start = facts.observations.last(.start, of: member), start.index < last.index,
-      facts.replication[member]?.lastingStream(after: start.at) == nil
+      let start = facts.observations.tracks.last(.start, of: member), start.index < last.index,
+      facts.tracks.replication[member]?.lastingStream(after: start.at) == nil
     else { return [] }
     return [
       facts.finding(.walCorrupt, .critical, member: member, confidence: 0.8, by: [start, last]) {
@@ -129,7 +129,7 @@ extension FindingDetectors {
     guard [.primaryOutage, .failover, .replicaOutage].contains(facts.kind), let member = facts.subject else {
       return nil
     }
-    guard let line = facts.episode(.uncleanStart, of: member)?.first, !facts.observations.isOfNewData(line) else {
+    guard let line = facts.episode(.uncleanStart, of: member)?.first, !facts.tracks.isOfNewData(line) else {
       return nil
     }
     return facts.finding(.uncleanStop, .warning, member: member, by: [line]) {
@@ -152,7 +152,7 @@ extension IncidentFacts {
   /// The lines of a replica that keeps failing at one WAL record until the log ends, and has no other complaint.
   var badRecords: [Occurrence] {
     guard kind == .replicaOutage, let subject else { return [] }
-    return observations.badRecord(of: subject, in: window)
+    return tracks.badRecord(of: subject, in: window)
   }
 
   /// A further sentence on how often the member's server has crashed; nil for a single crash.

@@ -55,7 +55,7 @@ extension FindingDetectors {
     let request = facts.failedFailsafe(before: steps.first)
     let failsafe = request.map {
       " Failsafe mode was on, but \($0[.member] ?? "a member") "
-        + (!facts.observations.shows(.silentPeer, $0) ? "rejected its request." : "did not answer.")
+        + (!facts.tracks.shows(.silentPeer, $0) ? "rejected its request." : "did not answer.")
     }
     return facts.finding(.demotedWithoutDCS, .critical, member: member, by: [request] + steps.evidence) {
       isRenewal
@@ -75,9 +75,9 @@ extension FindingDetectors {
     let isUnrouted = facts.kind == .routingOutage && !facts.storeLossesOfAll.isEmpty
     guard isUnrouted || facts.kind == .dcsOutage || facts.kind == .primaryOutage else { return nil }
     let members = facts.membersWithAgentLog
-    let affected = members.compactMap { facts.store.unreachable(for: $0, in: facts.window).first }
-    let quorum = facts.store.withoutQuorum.first { $0.window.overlaps(facts.window) }
-    let isStoreWell = facts.observations.isStoreWell(in: facts.window)
+    let affected = members.compactMap { facts.tracks.store.unreachable(for: $0, in: facts.window).first }
+    let quorum = facts.tracks.store.withoutQuorum.first { $0.window.overlaps(facts.window) }
+    let isStoreWell = facts.tracks.isStoreWell(in: facts.window)
     let isEverybody = members.count > 1 && affected.count == members.count && !isStoreWell
     let isShown = quorum != nil && (!affected.isEmpty || facts.kind == .dcsOutage)
     guard isEverybody || isShown else { return nil }
@@ -93,7 +93,7 @@ extension FindingDetectors {
 
   var storeUnreachable: Finding? {
     let members = facts.membersWithAgentLog
-    let affected = members.compactMap { facts.store.unreachable(for: $0, in: facts.window).first }
+    let affected = members.compactMap { facts.tracks.store.unreachable(for: $0, in: facts.window).first }
     let refusal = facts.storeRefusal.flatMap(StoreRefusal.init)
     guard let (member, _, line) = affected.only,
       members.count > 1 || [.dcsOutage, .failover].contains(facts.kind) || refusal != nil,
@@ -108,7 +108,7 @@ extension FindingDetectors {
 
   var storeSlow: Finding? {
     // Once the members of its quorum are gone, every request is slow.
-    let quorumEnd = storeQuorumLost == nil ? nil : facts.store.losses(around: facts.window).last?.at
+    let quorumEnd = storeQuorumLost == nil ? nil : facts.tracks.store.losses(around: facts.window).last?.at
     let delays = facts.episode(
       .slowStore,
       in: Window(from: facts.start - StoreTime.aftermath, to: quorumEnd ?? facts.window.to)
@@ -124,17 +124,17 @@ extension FindingDetectors {
   }
 
   var storeMemberLost: Finding? {
-    let losses = facts.store.losses(around: facts.window)
+    let losses = facts.tracks.store.losses(around: facts.window)
     guard let first = losses.first else { return nil }
-    let lines = [facts.observations.storeFailure(at: first)].compactMap(\.self) + losses.prefix(3)
+    let lines = [facts.tracks.storeFailure(at: first)].compactMap(\.self) + losses.prefix(3)
     return facts.finding(.dcsMemberLost, .warning, by: lines.distinct) {
-      let error = facts.observations.lastWords(at: first).map { " " + $0 } ?? ""
+      let error = facts.tracks.lastWords(at: first).map { " " + $0 } ?? ""
       if losses.count == 1, let member = facts.subject,
-        facts.observations.lostDCSMember(beside: member, at: facts.start) != nil
+        facts.tracks.lostDCSMember(beside: member, at: facts.start) != nil
       {
         return "\(member) also carries a member of the DCS, which was lost with it." + error
       }
-      return facts.store.lossText(losses) + "." + error
+      return facts.tracks.store.lossText(losses) + "." + error
     }
   }
 }

@@ -51,7 +51,7 @@ struct ImpactReader {
         isOpen ? nil : outage.firstGood?.latest.seconds(since: earliest - (outage.isByShape ? outage.rhythm : 0))
       let proven =
         outage.failures.last.flatMap { outage.isByShape && !$0.hasTime ? max(latest, $0.at) : nil } ?? shownUntil
-        ?? facts.lastAt
+        ?? facts.log.lastAt
       // A client that logs seldom may have written for another whole interval.
       let unlogged = outage.rhythm > Slack.step ? outage.rhythm : 0
       return window(outage.window, minimum ?? max(0, proven.seconds(since: latest) - unlogged), maximum, by: .client)
@@ -71,12 +71,17 @@ struct ImpactReader {
 
   func window(of outage: WriteOutage) -> ImpactWindow {
     if let client = outage.client, client.window == outage.window,
-      let seen = windows([client], shownUntil: outage.shownUntil(in: facts.observations)).first
+      let seen = windows([client], shownUntil: outage.shownUntil(in: facts.observations.openOutages)).first
     {
       return seen
     }
     guard let client = outage.client, !client.isByShape, client.lastGood != nil else {
-      return window(outage.window, outage.certainSeconds(in: facts.observations), nil, by: observer(of: outage))
+      return window(
+        outage.window,
+        outage.certainSeconds(in: facts.observations.openOutages),
+        nil,
+        by: observer(of: outage)
+      )
     }
     return window(outage.window, max(0, (outage.window.seconds ?? 0) - client.rhythm), nil, by: .client)
   }
@@ -85,9 +90,12 @@ struct ImpactReader {
   private func observer(of outage: WriteOutage) -> Observer {
     if outage.breaks.isEmpty, !outage.errors.isEmpty || outage.client != nil { return .client }
     if outage.breaks.allSatisfy({ [.route, .pooler].contains($0.link) }) { return .proxy }
-    if facts.refusal != nil || facts.newPrimary.flatMap({ facts.servers[$0] })?.hasServerLog == true { return .server }
+    if facts.refusal != nil || facts.newPrimary.flatMap({ facts.tracks.servers[$0] })?.hasServerLog == true {
+      return .server
+    }
     if facts.hasAgents { return .cluster }
-    return facts.proxies.transitions.isEmpty && facts.servers.values.contains(where: \.hasServerLog) ? .server : .proxy
+    return facts.tracks.proxies.transitions.isEmpty && facts.tracks.servers.values.contains(where: \.hasServerLog)
+      ? .server : .proxy
   }
 
   // MARK: - What clients met
@@ -95,7 +103,7 @@ struct ImpactReader {
   /// From the first to the last write that a server refused because it was in recovery.
   private var readOnlyWindow: ImpactWindow? {
     guard let refused = facts.refusedWrites else { return nil }
-    let (first, last, isClient) = (refused.first, refused.last, refused.trouble == .failedWrite)
+    let (first, last, isClient) = (refused.first, refused.last, Sign.failedWrite.fits(refused.first))
     let minimum = max(0, last.earliest.seconds(since: first.latest))
     let maximum = last.latest.seconds(since: first.earliest)
     return window(Window(from: first.at, to: last.at), minimum, maximum, by: isClient ? .client : .server)
@@ -104,7 +112,7 @@ struct ImpactReader {
   private var routingOutage: ImpactWindow? {
     let spans = facts.draft.all(.routing).map(\.window)
     guard let span = spans.max(by: { ($0.seconds ?? .infinity) < ($1.seconds ?? .infinity) }) else { return nil }
-    let minimum = span.seconds.map { max(0, $0 - Slack.stamp) } ?? facts.lastAt.seconds(since: span.from)
+    let minimum = span.seconds.map { max(0, $0 - Slack.stamp) } ?? facts.log.lastAt.seconds(since: span.from)
     return window(span, minimum, span.seconds.map { $0 + Slack.stamp }, by: .proxy)
   }
 
@@ -116,7 +124,7 @@ struct ImpactReader {
   private func failures(_ lines: [Occurrence], since start: Instant) -> [String: Int] {
     var counts: [String: Int] = [:]
     var previous: [SourceID: String] = [:]
-    for line in lines where !facts.observations.shows(.failedConnection, line) && !line.shows(.goodTotal) {
+    for line in lines where !facts.tracks.shows(.failedConnection, line) && !line.shows(.goodTotal) {
       let error = line[.error] ?? line.value(of: .saysFailure) ?? "unknown"
       let before = previous.updateValue(error, forKey: line.source)
       counts[error, default: 0] += 1
@@ -132,10 +140,10 @@ struct ImpactReader {
     let strays = facts.draft.all(.strayPrimary)
     // The lock alone shows no primary, as its holder may lead a standby cluster.
     let isShown = strays.compactMap(\.evidence.last).contains {
-      !$0.marks(.lockRead) || facts.observations.writableLeader(at: $0.at) != nil
+      !Sign.lockRead.fits($0) || facts.conditions.writableLeader(at: $0.at) != nil
     }
     if isShown { return .proven }
-    let verdict = DualPrimaryReader(observations: facts.observations).verdict(
+    let verdict = DualPrimaryReader(changes: facts.changes).verdict(
       on: facts.draft.changes,
       overlap: facts.overlap,
       during: facts.draft.course

@@ -1,9 +1,9 @@
 import Model
 
 /// Tells what can have begun an outage from the trouble that only happened at the same time.
-struct BrokenPath {
+struct BrokenPath: ReadsObservations {
   private let draft: IncidentDraft
-  private let observations: Observations
+  let observations: Observations
   /// The numbers of the stops of pooler and proxy.
   private let stops: Set<Int?>
   /// By the start of each outage, which in a loop has as many breaks as there are disturbances.
@@ -67,10 +67,10 @@ struct BrokenPath {
       return part.number == first.disturbance
     }
     if part.isShortage, let first, part.start > first.certainAt + Slack.stamp { return false }
-    guard !part.isShortage, let member = part.member, member == observations.leadership.leader(at: onset) else {
+    guard !part.isShortage, let member = part.member, member == tracks.leadership.leader(at: onset) else {
       return part.start <= latest || part.member == nil && part.stopsWrites
     }
     // A member may take a timeout to log its fault, so only a usual round shows that it was still well.
-    return observations.agents[member]?.lastRound(in: Window(from: latest, to: max(latest, part.start))) == nil
+    return tracks.agents[member]?.lastRound(in: Window(from: latest, to: max(latest, part.start))) == nil
   }
 }

@@ -89,7 +89,7 @@ struct IncidentAnalyst: Sendable {
     incident.key = facts.draft.changes.first?.key
     if let change = facts.draft.changes.last {
       let promotion = Window(from: change.acquiredAt - Slack.step, to: milestones.writableAt ?? facts.window.to)
-      incident.lastReplayedLSN = facts.observations.endOfReplay(on: change.newPrimary, in: promotion)
+      incident.lastReplayedLSN = facts.changes.endOfReplay(on: change.newPrimary, in: promotion)
     }
     return incident
   }
@@ -124,7 +124,7 @@ struct IncidentAnalyst: Sendable {
     let isFailing = facts.status == .ongoing && facts.draft.has(.routing) && facts.writesAtEnd == .fail
     // Where clients log, their next attempt decides.
     let isAwaited = facts.draft.outages.only.map {
-      $0.client == nil && facts.observations.clients.areThere(in: $0.window)
+      $0.client == nil && facts.tracks.clients.areThere(in: $0.window)
     }
     let failed = (impact.failedWrites ?? 0) > 0 || impact.writeOutage != nil && isAwaited != true || isFailing
     return failed ? .critical : .warning

@@ -1,7 +1,7 @@
 import Model
 
 /// Determines the kind of an incident from the problems that decide it, the most serious first.
-struct IncidentClassifier {
+struct IncidentClassifier: ReadsObservations {
   let draft: IncidentDraft
   let observations: Observations
   let overlap: PrimaryOverlap?
@@ -31,31 +31,31 @@ struct IncidentClassifier {
     guard let promotion = draft.barePromotions.last else {
       return draft.disturbances.last?.evidence.first?.action == .switchover ? .switchover : .failover
     }
-    let leader = observations.leadership.leader(at: promotion.line.at)
+    let leader = tracks.leadership.leader(at: promotion.line.at)
     let isLeaderWatched =
-      leader != nil && observations.directory.members.contains { observations.agents[$0]?.isHeard == true }
-    let isOwn = promotion.line.marks(.newTimeline) && promotion.line.member == leader
+      leader != nil && log.directory.members.contains { tracks.agents[$0]?.isHeard == true }
+    let isOwn = Sign.newTimeline.fits(promotion.line) && promotion.line.member == leader
     return (isLeaderWatched || isOwn) && !promotion.provesNewLeader ? .primaryOutage : .failover
   }
 
   /// Whether the proxy only witnessed the loss of the primary: standbys miss it, too, and no line shows it at work.
   private var isPrimaryAtFault: Bool {
     guard primary == nil else { return primary == .unresponsive }
-    return draft.all(.routing).contains { observations.isUpstreamLost(around: $0.start) }
+    return draft.all(.routing).contains { tracks.isUpstreamLost(around: $0.start) }
   }
 
   /// Whether the DCS had already lost its leader when the proxy or pooler lost its last server, and no primary has
   /// worked since.
   private var isStoreGone: Bool {
     let before = Window(from: draft.start - StoreTime.aftermath, to: draft.start)
-    let spans = observations.store.withoutQuorum.map(\.window) + observations.store.unreachable.map(\.window)
+    let spans = tracks.store.withoutQuorum.map(\.window) + tracks.store.unreachable.map(\.window)
     return spans.contains { $0.overlaps(before) && $0.to == nil } && primary != .primary
   }
 
   /// Whether the primary's server itself stopped, so that this is more than a shortage.
   private var isServerDown: Bool {
     draft.all(.primaryInterruption).contains { disturbance in
-      disturbance.member.flatMap { observations.servers[$0] }?.spans.within(disturbance.window).contains {
+      disturbance.member.flatMap { tracks.servers[$0] }?.spans.within(disturbance.window).contains {
         [.down, .starting].contains($0.state)
       } == true
     }
@@ -72,12 +72,12 @@ struct IncidentClassifier {
 
   /// Whether clients' writes were refused as read-only although the leader accepted writes.
   private var isMisrouted: Bool {
-    let failures = draft.all(.client).flatMap(\.evidence).filter { observations.shows(.failedWrite, $0) }
+    let failures = draft.all(.client).flatMap(\.evidence).filter { tracks.shows(.failedWrite, $0) }
     let refusals = failures.filter { $0.reason == .readOnly }
     guard let first = refusals.first, refusals.count * 2 > failures.count,
-      let leader = observations.writableLeader(at: first.at)
+      let leader = conditions.writableLeader(at: first.at)
     else { return false }
-    return !observations.isAloneInRefusingWrites(leader, in: draft.trouble)
+    return !conditions.isAloneInRefusingWrites(leader, in: draft.trouble)
   }
 
   /// Clients failed and no component reports why: the state of the primary decides, then the pooler's complaints.
@@ -92,15 +92,15 @@ struct IncidentClassifier {
 
   /// A pooler that loses its servers is a witness, and not at fault.
   private var hasPoolerLostServers: Bool {
-    observations.poolers.hasLostServers(in: draft.trouble.widened(bySeconds: Slack.stamp))
+    tracks.poolers.hasLostServers(in: draft.trouble.widened(bySeconds: Slack.stamp))
   }
 
   private var primary: MemberEnd.Server? {
-    observations.leadership.leader(at: draft.start)
-      .flatMap { observations.server(ofLeader: $0, throughout: draft.trouble) }
+    tracks.leadership.leader(at: draft.start)
+      .flatMap { tracks.server(ofLeader: $0, throughout: draft.trouble) }
   }
 
-  private var isPoolerComplaining: Bool { !observations.poolers.clientsFailed.within(draft.trouble).isEmpty }
+  private var isPoolerComplaining: Bool { !tracks.poolers.clientsFailed.within(draft.trouble).isEmpty }
 }
 
 extension IncidentDraft {
@@ -109,13 +109,13 @@ extension IncidentDraft {
     status: IncidentStatus, end: Instant?
   ) {
     guard let service = serviceEnd else {
-      return isReplicaOnly ? (.degraded, observations.lastAt) : (.ongoing, nil)
+      return isReplicaOnly ? (.degraded, observations.log.lastAt) : (.ongoing, nil)
     }
     // If the former primary has no name, its return cannot be recognised.
     let isNamed = changes.allSatisfy { $0.isPlanned || $0.isStandby || Unnamed.name($0.oldPrimary) != nil }
     guard !lostMembers.isEmpty || !isNamed else {
       // Clients may write again through a failover that the log does not show.
-      let states = openInterruptions.compactMap(\.member).map { observations.end(of: $0).state }
+      let states = openInterruptions.compactMap(\.member).map { observations.conditions.end(of: $0).state }
       return (states.contains(.stopped) ? .degraded : .resolved, service)
     }
     return restored.map { (.resolved, max(service, $0)) } ?? (.degraded, service)

@@ -5,8 +5,8 @@ extension IncidentFacts {
 
   /// Whether it had already begun when the log did, as no line before it shows a working cluster.
   var beginsUnseen: Bool {
-    guard start.seconds(since: observations.firstAt) < Slack.report, kind != .bootstrapFailure else { return false }
-    return !observations.showsCluster(before: start)
+    guard start.seconds(since: log.firstAt) < Slack.report, kind != .bootstrapFailure else { return false }
+    return !log.showsCluster(before: start)
   }
 
   /// Whether writes, or else a replica, had been failing for some time by then: a cause precedes its effect.
@@ -17,13 +17,13 @@ extension IncidentFacts {
 
   /// Whether a line shows a member at work again after this incident hit it.
   package func isBack(_ member: String) -> Bool {
-    observations.restoration(of: member, after: draft.lossOf(member)) != nil
+    conditions.restoration(of: member, after: draft.lossOf(member)) != nil
   }
 
   /// Whether it was not over when the log ended.
   var endsUnseen: Bool {
     guard status == .degraded else { return status == .ongoing }
-    return draft.lostMembers.map(observations.end(of:)).contains {
+    return draft.lostMembers.map(conditions.end(of:)).contains {
       $0.isInRepair || $0.state == .unknown && $0.server?.current == .starting
     }
   }
@@ -32,13 +32,13 @@ extension IncidentFacts {
   var isRestoredWithoutTime: Bool {
     guard let back = milestones.redundancyRestoredAt else { return false }
     let lines = draft.lostMembers.compactMap { first(.following, of: $0, in: Window(from: back, to: back)) }
-    return !lines.isEmpty && !lines.contains(where: observations.coverage.hasTime)
+    return !lines.isEmpty && !lines.contains(where: tracks.coverage.hasTime)
   }
 
   /// Whether only a free lock shows the loss of the primary.
   var isLeaderless: Bool {
     draft.all(.primaryInterruption).contains { disturbance in
-      disturbance.evidence.first.map { $0.marks(.lockRead) || $0.reason == .lostRace } ?? false
+      disturbance.evidence.first.map { Sign.lockRead.fits($0) || $0.reason == .lostRace } ?? false
     }
   }
 

@@ -1,10 +1,8 @@
 import Algorithms
 public import Model
 
-/// One incident with all facts from which its phases, causes and findings are derived; `servers`, `lastAt` and the other
-/// properties of its observations can be read here as well.
-@dynamicMemberLookup
-public struct IncidentFacts: Sendable {
+/// One incident with all facts from which its phases, causes and findings are derived.
+public struct IncidentFacts: Sendable, ReadsObservations {
   public let observations: Observations
   public let draft: IncidentDraft
   public let kind: IncidentKind
@@ -49,7 +47,7 @@ public struct IncidentFacts: Sendable {
     readOutages = reader.readOutages
     var milestones = reader.milestones(writes: writeOutages, reads: readOutages)
     refusal = Refusal(draft, observations)
-    overlap = DualPrimaryReader(observations: observations).overlap(in: draft.changes)
+    overlap = DualPrimaryReader(changes: observations.changes).overlap(in: draft.changes)
     kind = refusal?.kind ?? IncidentClassifier(draft: deciding, observations: observations, overlap: overlap).kind
     let outcome = draft.outcome(redundancyRestoredAt: milestones.redundancyRestoredAt, observations)
     // A member that is still missing after the stop keeps its incident open, and with it the steps for its data.
@@ -59,11 +57,9 @@ public struct IncidentFacts: Sendable {
     (self.milestones, status, end) = (milestones, outcome.status, boundary ?? outcome.end)
     // Any later line may explain an incident that is not over, up to the next one; one that returns outlasts others.
     let last = status == .resolved ? end?.advanced(bySeconds: Slack.step) : nil
-    let limit = max((draft.lastRoundAt == nil ? next : nil) ?? observations.lastAt, end ?? start)
-    window = Window(from: whole.start - Slack.stamp, to: min(last ?? observations.lastAt, limit))
+    let limit = max((draft.lastRoundAt == nil ? next : nil) ?? observations.log.lastAt, end ?? start)
+    window = Window(from: whole.start - Slack.stamp, to: min(last ?? observations.log.lastAt, limit))
   }
-
-  public subscript<Value>(dynamicMember fact: KeyPath<Observations, Value>) -> Value { observations[keyPath: fact] }
 
   /// The incident as far as it bears on one outage: without what broke only others, or came after it.
   func narrowed(to outage: WriteOutage) -> IncidentFacts {
@@ -71,7 +67,7 @@ public struct IncidentFacts: Sendable {
     let own = Set(outage.breaks.map(\.disturbance))
     let others = Set(draft.outages.flatMap(\.breaks).map(\.disturbance))
     let earlier = draft.outages.last { $0.at < outage.at }?.window.to ?? Window.always.from
-    let leader = observations.leadership.leader(at: outage.at)
+    let leader = tracks.leadership.leader(at: outage.at)
     let parts = draft.keeping { part in
       // A takeover long after writes worked again did not end this outage, though its fault may lie in it.
       if let change = part.change, let end = outage.window.to, let next = draft.outages.first(after: outage.at),
@@ -80,7 +76,7 @@ public struct IncidentFacts: Sendable {
         return false
       }
       if own.contains(part.number) { return true }
-      guard !others.contains(part.number), part.start < outage.window.to ?? observations.lastAt + Slack.tick else {
+      guard !others.contains(part.number), part.start < outage.window.to ?? log.lastAt + Slack.tick else {
         return false
       }
       return part.start >= earlier
@@ -100,7 +96,7 @@ public struct IncidentFacts: Sendable {
   var isOnProbation: Bool { status == .resolved && draft.probation != nil }
 
   /// Whether there are client lines for this time.
-  var hasClients: Bool { observations.clients.areThere(in: window) }
+  var hasClients: Bool { tracks.clients.areThere(in: window) }
 
   /// The line in which the primary steps down because its cluster is made a standby cluster.
   var stepToStandby: Occurrence? {
@@ -108,17 +104,17 @@ public struct IncidentFacts: Sendable {
   }
 
   /// Whether it happened in a standby cluster, which has no writes to lose.
-  var isInStandbyCluster: Bool { observations.isStandbyCluster(at: start) }
+  var isInStandbyCluster: Bool { conditions.isStandbyCluster(at: start) }
 
   /// Whether the log has lines of any program beside a server, such as Patroni.
-  var hasAgents: Bool { observations.agents.values.contains(where: \.isHeard) }
+  var hasAgents: Bool { tracks.agents.values.contains(where: \.isHeard) }
 
   /// The line in which the holder of the leader lock gives it back because it has no data.
   var emptyLeader: Occurrence? { episode(.lockRelease)?.because(.noData)?.first }
 
   /// The term in which a replaced primary takes the lock back without having been a standby, which restores no redundancy.
   var staleReturn: LeaderTerm? {
-    guard let back = milestones.redundancyRestoredAt, let term = observations.leadership.terms.last(upTo: back),
+    guard let back = milestones.redundancyRestoredAt, let term = tracks.leadership.terms.last(upTo: back),
       term.from == back, term.began?.reason == .alreadyPrimary, term.member != newPrimary
     else { return nil }
     return term
@@ -126,20 +122,20 @@ public struct IncidentFacts: Sendable {
 
   /// Patroni gives up only in its next round after the server did.
   public var failedRestore: Occurrence? {
-    observations.failedRestore(on: subject, in: Window(from: start - observations.timing.ttl, to: window.to))
+    tracks.failedRestore(on: subject, in: Window(from: start - tracks.timing.ttl, to: window.to))
   }
 
   /// The line in which a member that had been running replaces the cluster by a new one.
   public var recreation: Occurrence? {
-    draft.all(.primaryInterruption).compactMap(\.evidence.last).last { $0.marks(.founding) }
+    draft.all(.primaryInterruption).compactMap(\.evidence.last).last { Sign.founding.fits($0) }
   }
 }
 
 extension IncidentDraft {
   /// The first stop of the whole stack after clients worked again, or after a replica was lost.
   fileprivate func nextStackStop(in observations: Observations) -> Instant? {
-    let since = isReplicaOnly ? start + observations.timing.lateRound : serviceEnd
-    return since.flatMap { observations.stackStops.first(after: $0)?.at }
+    let since = isReplicaOnly ? start + observations.tracks.timing.lateRound : serviceEnd
+    return since.flatMap { observations.tracks.stackStops.first(after: $0)?.at }
   }
 
   /// The incident without an outage of the next one, which may have seemed to prolong it: clients worked in between.
@@ -171,19 +167,19 @@ struct PrimaryRoles {
     // A member that steps down because of the DCS was the leader, even if the log begins later, and so was a server that
     // had accepted writes, if nobody tells of a leader.
     let leader =
-      observations.leadership.leader(at: draft.start)
+      observations.tracks.leadership.leader(at: draft.start)
       ?? draft.all(.leaderWithoutStore).lazy.compactMap(\.member).first
       ?? draft.all(.primaryInterruption).lazy.compactMap(\.member).first
     old = leader
     // With cascading replication, the replica that stopped comes before the one that lost its stream.
     let gone = draft.disturbances.first { trouble in
       trouble.member != nil && trouble.kind == .replicaTrouble
-        && trouble.evidence.first.map { !observations.shows(.brokenStream, $0) } ?? false
+        && trouble.evidence.first.map { !observations.tracks.shows(.brokenStream, $0) } ?? false
     }
     let named = (draft.isReplicaOnly ? gone : nil)?.member ?? draft.disturbances.first { $0.member != nil }?.member
     subject = draft.all(.primaryInterruption).first?.member ?? named ?? (draft.isReplicaOnly ? nil : leader)
     let writable = draft.serviceEnd.flatMap { end in
-      leader.flatMap { observations.serverState(of: $0, at: end).isWritable ? $0 : nil }
+      leader.flatMap { observations.tracks.serverState(of: $0, at: end).isWritable ? $0 : nil }
     }
     let isLeaderConcerned = draft.has(.primaryInterruption) || draft.has(.leaderWithoutStore) || draft.has(.diskFull)
     new = isLeaderConcerned || draft.serviceEnd == nil ? writable : leader
@@ -193,18 +189,18 @@ struct PrimaryRoles {
 extension IncidentFacts {
   /// Whether nobody read the lock for longer than it lives, while a member without a log could have taken it.
   private var mayHaveMissedLeader: Bool {
-    let members = observations.directory.members
-    guard members.count < 2 || !members.allSatisfy(observations.isHeard), let back = last(.lockTaken),
-      !observations.store.withoutQuorum.contains(where: { $0.window.overlaps(window) })
+    let members = log.directory.members
+    guard members.count < 2 || !members.allSatisfy(log.isHeard), let back = last(.lockTaken),
+      !tracks.store.withoutQuorum.contains(where: { $0.window.overlaps(window) })
     else { return false }
-    let readings = observations.lock.shown.upTo(back.at)
+    let readings = tracks.lock.shown.upTo(back.at)
     // After so long without the DCS, the lock that it finds may come from a cache or from a member that lags.
     if back.reason == .held {
-      return kind == .dcsOutage && members.count > 1 && members.count(where: observations.isHeard) == 1
-        && back.at > start + observations.timing.ttl
+      return kind == .dcsOutage && members.count > 1 && members.count(where: log.isHeard) == 1
+        && back.at > start + tracks.timing.ttl
     }
     return readings.suffix(readings.after(start).count + 1).adjacentPairs().contains {
-      $1.from > ($0.to ?? $0.from) + observations.timing.ttl
+      $1.from > ($0.to ?? $0.from) + tracks.timing.ttl
     }
   }
 
@@ -212,44 +208,44 @@ extension IncidentFacts {
   private var isLockUnwatched: Bool {
     // Without the DCS, nobody reads the lock, and nobody can take it.
     guard kind != .dcsOutage else { return false }
-    let readings = observations.lock.shown
-    let during = readings.upTo(draft.trouble.to ?? observations.lastAt).after(start)
+    let readings = tracks.lock.shown
+    let during = readings.upTo(draft.trouble.to ?? log.lastAt).after(start)
     let around = readings.upTo(start).suffix(1) + during + readings.after(during.last?.from ?? start).prefix(1)
     return around.adjacentPairs().contains { earlier, later in
       let pause = Window(from: earlier.to ?? earlier.from, to: later.from)
-      return pause.overlaps(draft.trouble) && later.from > pause.from + observations.timing.ttl
-        && observations.directory.members.contains { $0 != oldPrimary && !observations.covers($0, during: pause) }
+      return pause.overlaps(draft.trouble) && later.from > pause.from + tracks.timing.ttl
+        && log.directory.members.contains { $0 != oldPrimary && !silences.covers($0, during: pause) }
     }
   }
 
   /// Whether the log continues long enough after the loss to prove that no other member took over.
   var showsNoTakeover: Bool {
-    let isCovered = observations.directory.members.contains { observations.covers($0, during: draft.trouble) }
-    guard isCovered, !observations.mayLackAnyLine, !mayHaveMissedLeader, !isLockUnwatched else { return false }
-    if observations.hasLockMovedUnseen(during: draft.trouble) { return false }
-    if let oldPrimary, observations.proxies.hasRouted(besides: oldPrimary, in: draft.trouble) { return false }
+    let isCovered = log.directory.members.contains { silences.covers($0, during: draft.trouble) }
+    guard isCovered, !silences.mayLackAnyLine, !mayHaveMissedLeader, !isLockUnwatched else { return false }
+    if conditions.hasLockMovedUnseen(during: draft.trouble) { return false }
+    if let oldPrimary, tracks.proxies.hasRouted(besides: oldPrimary, in: draft.trouble) { return false }
     // A leader without a log that others first name after the loss may be the one that took over.
-    if let term = observations.leadership.terms.first, term.beginning == .found, term.began?.at ?? start > start {
-      let lostServer = draft.all(.routing).first?.evidence.first?[.server].flatMap(observations.directory.canonical)
+    if let term = tracks.leadership.terms.first, term.beginning == .found, term.began?.at ?? start > start {
+      let lostServer = draft.all(.routing).first?.evidence.first?[.server].flatMap(log.directory.canonical)
       if let lostServer, lostServer != term.member { return false }
-      if !observations.covers(term.member, during: Window(from: start, to: start)) { return false }
+      if !silences.covers(term.member, during: Window(from: start, to: start)) { return false }
     }
     // In failsafe mode, every member has just confirmed the leader.
     if let confirmed = episode(.failsafe)?.last, status == .ongoing,
-      observations.lastAt.seconds(since: confirmed.at) < observations.timing.slowRound
+      log.lastAt.seconds(since: confirmed.at) < tracks.timing.slowRound
     {
       return true
     }
     // No server passes the proxy's check, and the lock of a leader that was heard so recently cannot have expired.
     if kind == .routingOutage, draft.all(.routing).last.map({ $0.window.to == nil }) == true,
-      let beat = oldPrimary.flatMap({ observations.agents[$0]?.lastRound() }), beat.statedRole == .leader,
-      observations.lastAt.seconds(since: beat.at) < observations.timing.slowRound
+      let beat = oldPrimary.flatMap({ tracks.agents[$0]?.lastRound() }), beat.statedRole == .leader,
+      log.lastAt.seconds(since: beat.at) < tracks.timing.slowRound
     {
       return true
     }
     // If clients write again and the primary is not seen to return, another member may be serving them.
-    if let end = draft.serviceEnd, !draft.openInterruptions.isEmpty { return observations.isLeaderRead(after: end) }
-    return observations.isLeaderRead(after: start)
-      && (status != .ongoing || observations.lastAt.seconds(since: start) >= observations.timing.ttl)
+    if let end = draft.serviceEnd, !draft.openInterruptions.isEmpty { return conditions.isLeaderRead(after: end) }
+    return conditions.isLeaderRead(after: start)
+      && (status != .ongoing || log.lastAt.seconds(since: start) >= tracks.timing.ttl)
   }
 }

@@ -54,7 +54,7 @@ struct IncidentWords {
       facts.has(.failedPromotion)
       || facts.has(.lockRelease, of: change.newPrimary, in: later)
     if isGivenUp { return ", promotion failed" }
-    let isOpen = facts.status == .ongoing && facts.observations.isLogging(change.newPrimary)
+    let isOpen = facts.status == .ongoing && facts.tracks.isLogging(change.newPrimary)
     return isOpen ? ", promotion not confirmed" : ""
   }
 
@@ -77,7 +77,7 @@ struct IncidentWords {
       (isDualProven ? "Two primaries" : "Probably two primaries") + (bothPrimaries.map { ": \($0)" } ?? "")
         + (facts.draft.changes.count > 1 ? ", leader" + move : "")
     case .primaryOutage where rootCause.code == .diskFull: "Disk full" + place
-    case .primaryOutage where isFailing && primary != nil && facts.restartingLeader == facts.oldPrimary:
+    case .primaryOutage where isFailing && primary != nil && facts.conditions.restartingLeader == facts.oldPrimary:
       "\(primary ?? "") is still starting"
     case .primaryOutage:
       primary.map { "\($0) \(loss)" + (facts.showsNoTakeover ? ", no failover" : "") } ?? headOfUnseenPrimary
@@ -181,10 +181,10 @@ struct IncidentWords {
     let changes = facts.draft.changes
     var all = changes.prefix(1).map(\.oldPrimary)
     for (change, next) in changes.adjacentPairs() {
-      let term = Window(from: change.acquiredAt - Slack.stamp, to: next.acquiredAt + facts.timing.lateRound)
+      let term = Window(from: change.acquiredAt - Slack.stamp, to: next.acquiredAt + facts.tracks.timing.lateRound)
       let isUnpromoted =
         facts.first(.withdrawnPromotion, of: change.newPrimary, in: term) != nil
-        && facts.servers[change.newPrimary]?.writableSpans.within(term).isEmpty != false
+        && facts.tracks.servers[change.newPrimary]?.writableSpans.within(term).isEmpty != false
       if !isUnpromoted || all.last == next.newPrimary { all.append(change.newPrimary) }
     }
     all += changes.suffix(1).map(\.newPrimary)
@@ -220,7 +220,7 @@ struct IncidentWords {
       return "The \(cluster) \(isFailing || facts.status == .ongoing && sequel == nil ? "has" : "had") no leader"
     }
     let complaints = facts.draft.all(.client).flatMap(\.evidence)
-    if !complaints.isEmpty, complaints.allSatisfy({ facts.observations.shows(.failedConnection, $0) }) {
+    if !complaints.isEmpty, complaints.allSatisfy({ facts.tracks.shows(.failedConnection, $0) }) {
       return "Clients could not connect"
     }
     return isFailing
@@ -248,10 +248,10 @@ struct IncidentWords {
   }
 
   private var isReplicaShown: Bool {
-    let leader = Unnamed.name(facts.leadership.leader(at: facts.start))
+    let leader = Unnamed.name(facts.tracks.leadership.leader(at: facts.start))
     guard let member = facts.subject, leader == nil else { return true }
-    return facts.observations.isStandby(member)
-      || facts.servers[member]?.spans.contains { $0.state == .recovery } != false
+    return facts.conditions.isStandby(member)
+      || facts.tracks.servers[member]?.spans.contains { $0.state == .recovery } != false
   }
 
   /// Whether the proxy's own lines show that it did not reach the primary; else only clients are known to have failed.
@@ -287,8 +287,8 @@ struct IncidentWords {
         $0 > 0 ? "; \($0) \($0 == 1 ? "write" : "writes") failed" : "; no write failed, but clients had to wait"
       } ?? ""
     guard let to = outage.to else {
-      let since = outage.isStartVague(inLogUpTo: facts.lastAt) ? "since some time after" : "since"
-      let stopped = outage.stopWords(inLogUpTo: facts.lastAt)
+      let since = outage.isStartVague(inLogUpTo: facts.log.lastAt) ? "since some time after" : "since"
+      let stopped = outage.stopWords(inLogUpTo: facts.log.lastAt)
       return isFailing
         ? "Writes have not worked \(since) \(outage.from.timeOfDay)\(failed)."
         : "Writes \(stopped) \(outage.from.timeOfDay)\(failed); the log does not show when they worked again."
@@ -329,7 +329,7 @@ struct IncidentWords {
   }
 
   private var atTheEnd: String {
-    goesOn || sequel != nil ? "by \((sequel?.lastAt ?? facts.lastAt).dateAndTime)" : "when the log ended"
+    goesOn || sequel != nil ? "by \((sequel?.lastAt ?? facts.log.lastAt).dateAndTime)" : "when the log ended"
   }
 
   private var stillOut: String {

@@ -1,7 +1,7 @@
 import Model
 
 /// Finds the milestones of an incident.
-struct MilestoneReader {
+struct MilestoneReader: ReadsObservations {
   let draft: IncidentDraft
   let roles: PrimaryRoles
   let observations: Observations
@@ -15,7 +15,7 @@ struct MilestoneReader {
       faultAt: fault,
       firstErrorAt: (writes + reads).flatMap(\.failures).map(\.at).min(),
       lockFreeAt: elected.flatMap {
-        observations.lockFreed(
+        changes.lockFreed(
           from: interim?.newPrimary ?? roles.old,
           after: max(fault, interim?.acquiredAt ?? fault),
           before: $0
@@ -36,7 +36,7 @@ struct MilestoneReader {
     let span = Window(from: draft.start - Slack.client, to: draft.serviceEnd?.advanced(bySeconds: Slack.step))
     let isReplicaOnly = draft.isReplicaOnly
     let own = Set(clients)
-    let certain = observations.clients.outages.of(.read, overlapping: span.around(clients)).filter { outage in
+    let certain = tracks.clients.outages.of(.read, overlapping: span.around(clients)).filter { outage in
       if own.contains(outage.window) { return true }
       // Just before or after it, an outage may be another incident's.
       let isOthers = draft.assignedOutages.contains(outage.window) && !outage.window.overlaps(service)
@@ -46,7 +46,7 @@ struct MilestoneReader {
     // If a server was down during a longer pause of a client, the client was waiting for it.
     let stops = draft.disturbances.filter(\.stopsWrites).map(\.window)
     guard let first = stops.first else { return [] }
-    return observations.clients.hesitations.of(.read, overlapping: first.around(stops))
+    return tracks.clients.hesitations.of(.read, overlapping: first.around(stops))
       .filter { stops.contains(where: $0.mayBelong) }.map { $0.caused(by: stops) }.filter { $0.window.seconds != 0 }
   }
 
@@ -57,9 +57,9 @@ struct MilestoneReader {
     // After a long silence, the first line that names the new leader does not show when it took over.
     let silence = Window(from: change.faultAt + Slack.stamp, to: change.acquiredAt - Slack.report)
     let isSeenLate =
-      change.acquired?.marks(.lockTaken) != true
-      && change.acquiredAt.seconds(since: change.faultAt) > observations.timing.failover
-      && observations.isQuiet(in: silence)
+      !tracks.shows(.lockTaken, change.acquired)
+      && change.acquiredAt.seconds(since: change.faultAt) > tracks.timing.failover
+      && log.isQuiet(in: silence)
     return isSeenLate ? nil : change.acquiredAt
   }
 
@@ -67,18 +67,18 @@ struct MilestoneReader {
   private var reacquired: Occurrence? {
     guard let old = roles.old, !draft.isReplicaOnly else { return nil }
     let window = Window(from: draft.start, to: draft.serviceEnd?.advanced(bySeconds: Slack.report))
-    return observations.last(.lockTaken, of: old, in: window)
+    return observations.tracks.last(.lockTaken, of: old, in: window)
   }
 
   private func writableAt(clientsBack: Instant?) -> Instant? {
     guard let change = draft.changes.last else {
-      let isStandby = draft.endsAsStandby || observations.isStandbyCluster(at: draft.start)
+      let isStandby = draft.endsAsStandby || conditions.isStandbyCluster(at: draft.start)
       return isStandby ? nil : draft.all(.primaryInterruption).last?.window.to
     }
     let later = Window(from: change.acquiredAt - Slack.stamp, to: nil)
-    let ready = observations.promotion(in: change)?.from
+    let ready = changes.promotion(in: change)?.from
     // A primary that takes its lock back needs no promotion.
-    if let server = observations.servers[change.newPrimary], server.hasServerLog, let clientsBack,
+    if let server = tracks.servers[change.newPrimary], server.hasServerLog, let clientsBack,
       ready ?? clientsBack >= clientsBack,
       server.writableSpans.last(upTo: later.from)?.window.contains(clientsBack) == true
     {
@@ -91,12 +91,12 @@ struct MilestoneReader {
     guard let member = draft.changes.last?.newPrimary ?? roles.new ?? roles.old else { return nil }
     let from = elected?.advanced(bySeconds: -Slack.stamp) ?? draft.start
     let window = Window(from: from, to: draft.serviceEnd?.advanced(bySeconds: Slack.stamp))
-    return observations.proxies.firstUp(of: member, in: window).map(observations.proxies.opening)?.at
+    return tracks.proxies.firstUp(of: member, in: window).map(tracks.proxies.opening)?.at
       ?? draft.all(.routing).last?.window.to
   }
 
   private var redundancyRestoredAt: Instant? {
-    let restorations = draft.lostMembers.map { observations.restoration(of: $0, after: draft.lossOf($0)) }
+    let restorations = draft.lostMembers.map { conditions.restoration(of: $0, after: draft.lossOf($0)) }
     return restorations.contains(nil) ? nil : restorations.compactMap { $0 }.max()
   }
 }

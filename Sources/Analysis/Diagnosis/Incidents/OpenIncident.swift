@@ -49,7 +49,7 @@ package struct OpenIncident: Sendable {
   /// The rounds of a trouble that was expected to return where its own lines end.
   private var rounds: TroubleRounds? {
     guard let facts, let rounds = facts.draft.probation?.rounds, rounds.count > 1 else { return nil }
-    return rounds.closed(at: facts.lastAt)
+    return rounds.closed(at: facts.log.lastAt)
   }
 
   /// Whether it has lost a member that was not back at an instant.
@@ -59,13 +59,13 @@ package struct OpenIncident: Sendable {
 
   /// Describes it anew from its own facts and the tracks of the later lines.
   package func followed(by later: CorrelatedLog, afterSilence: Bool) -> OpenIncident {
-    guard let state = later.grounds.end, later.observations.lastAt >= incident.startedAt else { return self }
+    guard let state = later.grounds.end, later.log.lastAt >= incident.startedAt else { return self }
     var next = self
     for (member, loss) in losses {
       guard let back = later.returns[member], back >= loss else { continue }
       (next.returns[member], next.losses[member]) = (back, nil)
     }
-    var sequel = Sequel(returns: next.returns, lastAt: later.observations.lastAt)
+    var sequel = Sequel(returns: next.returns, lastAt: later.log.lastAt)
     sequel.doWritesFail = state.writes?.current == .fail
     let awaited = afterSilence ? nil : rounds
     let isExpected = awaited?.isExpected(at: sequel.lastAt) == true
@@ -75,8 +75,8 @@ package struct OpenIncident: Sendable {
     } else if incident.status == .degraded {
       sequel.end = next.losses.isEmpty ? next.returns.values.max() ?? facts?.end ?? sequel.lastAt : nil
     } else if state.isAtWork, isOver(in: later) {
-      let first = later.observations.firstAt
-      let rest = later.incidents.last { $0.startedAt < first + later.observations.timing.failover }?.endedAt
+      let first = later.log.firstAt
+      let rest = later.incidents.last { $0.startedAt < first + later.tracks.timing.failover }?.endedAt
       sequel.end = max(incident.startedAt, afterSilence ? first : awaited?.last.to ?? rest ?? sequel.lastAt)
       sequel.hasEndedUnseen = afterSilence
     }

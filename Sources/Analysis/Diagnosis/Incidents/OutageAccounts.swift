@@ -63,7 +63,7 @@ struct OutageAccounts {
   /// Whether it has no fault of its own, and follows an earlier one as closely as a pooler's next attempt.
   private static func isEcho(_ outage: WriteOutage, _ narrow: IncidentFacts, in facts: IncidentFacts) -> Bool {
     guard outage.at != facts.draft.outages.first?.at else { return true }
-    let leader = facts.leadership.leader(at: outage.at)
+    let leader = facts.tracks.leadership.leader(at: outage.at)
     let faults = facts.draft.disturbances.filter { fault in
       let isOfFormerLeader = fault.kind == .leaderWithoutStore && fault.member != leader
       return fault.isTrigger && !fault.isReplicas && !isOfFormerLeader

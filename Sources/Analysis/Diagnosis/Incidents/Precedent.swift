@@ -16,12 +16,12 @@ package struct Precedent: Hashable, Sendable {
     let awaitsMembers = facts.status == .degraded && !facts.draft.lostMembers.isEmpty
     isCut = outline.end == nil && !awaitsMembers
     if isCut {
-      outline.end = facts.lastAt
-      IncidentAnalyst.bound(&incident.impact, &incident.downtime, by: facts.lastAt)
+      outline.end = facts.log.lastAt
+      IncidentAnalyst.bound(&incident.impact, &incident.downtime, by: facts.log.lastAt)
     }
     // `OpenIncident` waits for the members that it has lost.
     if awaitsMembers { outline.end = nil }
-    outline.rounds = outline.rounds.closed(at: facts.lastAt)
+    outline.rounds = outline.rounds.closed(at: facts.log.lastAt)
     (self.incident, self.outline, crashes) = (incident, outline, facts.draft.crashes)
   }
 

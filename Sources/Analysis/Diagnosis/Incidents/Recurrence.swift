@@ -2,7 +2,7 @@ import Algorithms
 import Model
 
 /// Joins the incidents of a trouble that keeps returning by the rule of `TroubleRounds`, and keeps the result open between them.
-struct Recurrence {
+struct Recurrence: ReadsObservations {
   let observations: Observations
   /// The last incidents of lines that were discarded, in time order.
   let precedents: [Precedent]
@@ -42,7 +42,7 @@ struct Recurrence {
 
   private func outline(of draft: IncidentDraft) -> Outline {
     let onset = Window(from: draft.start, to: draft.start).widened(bySeconds: Slack.report)
-    return Outline(of: draft, isRequested: observations.first(.restartOrder, in: onset) != nil)
+    return Outline(of: draft, isRequested: observations.tracks.first(.restartOrder, in: onset) != nil)
   }
 
   /// The events that stay after a cut may show the last rounds of a finished incident once more.
@@ -64,7 +64,7 @@ struct Recurrence {
     guard var whole = series.drafts.first else { return [] }
     let (fault, rounds) = (series.outline.fault, series.outline.rounds)
     let isStillFull =
-      fault?.kind == .diskFull && rounds.last.to.map { observations.hasWritten(fault?.member, after: $0) } != true
+      fault?.kind == .diskFull && rounds.last.to.map { conditions.hasWritten(fault?.member, after: $0) } != true
     let isCutInTwo = series.precedents.last?.goesOn(in: whole) == true
     guard series.outline.isRecurring || isStillFull || isCutInTwo else {
       return series.drafts.map { draft in
@@ -76,7 +76,7 @@ struct Recurrence {
     for next in series.drafts.dropFirst() { whole.append(round: next) }
     (whole.outline, whole.precedents) = (series.outline, series.precedents)
     if series.outline.isRecurring { whole.spells = whole.disturbedTimes }
-    guard series.outline.isRecurring || isStillFull, mayReturn, rounds.isExpected(at: observations.lastAt) else {
+    guard series.outline.isRecurring || isStillFull, mayReturn, rounds.isExpected(at: log.lastAt) else {
       return [whole]
     }
     whole.probation = Probation(rounds: rounds)

@@ -32,8 +32,8 @@ public struct Refusal: Hashable, Sendable {
     let shortages = draft.disturbances.filter { $0.kind != .client }
     // Sessions that wait fill a pooler, too.
     if shortages.allSatisfy({ [.poolerFailing, .poolExhausted].contains($0.kind) }),
-      let leader = observations.writableLeader(at: draft.start),
-      let waits = observations.episode(.abandonedCommit, of: leader, in: draft.trouble),
+      let leader = observations.conditions.writableLeader(at: draft.start),
+      let waits = observations.tracks.episode(.abandonedCommit, of: leader, in: draft.trouble),
       waits.first.at < draft.start + ClientTime.timeout
     {
       (reason, lines) = (.synchronousStandby, waits.evidence)
@@ -46,7 +46,7 @@ public struct Refusal: Hashable, Sendable {
       let lines = shortages.flatMap(\.evidence)
       guard let reason = kinds[first.kind], shortages.allSatisfy({ $0.kind == first.kind }),
         lines.allSatisfy({ $0.role == .server }),
-        first.member.map({ observations.serverState(of: $0, at: first.start) }) != .recovery
+        first.member.map({ observations.tracks.serverState(of: $0, at: first.start) }) != .recovery
       else { return nil }
       (self.reason, self.lines) = (lines.allSatisfy { $0.reason == .processes } ? .processes : reason, lines)
       return
@@ -54,21 +54,21 @@ public struct Refusal: Hashable, Sendable {
     // Of several outages, the one that lasts or else the longest gives the incident its cause, and so its title.
     let longest = draft.outages.map(\.window).max { $0.seconds ?? .infinity < $1.seconds ?? .infinity }
     let window = (draft.outages.count > 1 ? longest : nil) ?? draft.trouble
-    let leader = observations.leadership.leader(at: draft.start)
-    let isReadOnly = observations.writableLeader(at: draft.start).map {
-      observations.isAloneInRefusingWrites($0, in: window)
+    let leader = observations.tracks.leadership.leader(at: draft.start)
+    let isReadOnly = observations.conditions.writableLeader(at: draft.start).map {
+      observations.conditions.isAloneInRefusingWrites($0, in: window)
     }
-    let failures = observations.clients.writesFailed.within(window)
+    let failures = observations.tracks.clients.writesFailed.within(window)
     let groups = Dictionary(grouping: failures) { Self.reason(of: $0, isLeaderReadOnly: isReadOnly ?? false) }
     guard let most = groups.first(where: { $0.value.count * 2 > failures.count }), let reason = most.key else {
       return nil
     }
     // Statements also time out on a primary that hangs.
-    let primary = leader.flatMap { observations.server(ofLeader: $0, throughout: window) }
+    let primary = leader.flatMap { observations.tracks.server(ofLeader: $0, throughout: window) }
     guard reason != .other || primary == .primary || most.value.allSatisfy(\.isStatementError) else { return nil }
     (self.reason, lines) = (reason, most.value)
-    let span = leader.flatMap { observations.servers[$0]?.spans.last(upTo: draft.start) }
-    mayBePromoting = span?.began == nil && observations.clients.writesSucceeded.last(upTo: draft.start) == nil
+    let span = leader.flatMap { observations.tracks.servers[$0]?.spans.last(upTo: draft.start) }
+    mayBePromoting = span?.began == nil && observations.tracks.clients.writesSucceeded.last(upTo: draft.start) == nil
   }
 
   private static func reason(of failure: Occurrence, isLeaderReadOnly: Bool) -> Reason? {
@@ -160,7 +160,7 @@ public struct Refusal: Hashable, Sendable {
 extension IncidentFacts {
   /// Whether clients failed with the database's own errors, so that they had reached it.
   package var areClientsAnswered: Bool {
-    let failures = draft.all(.client).flatMap(\.evidence).filter { observations.shows(.failedWrite, $0) }
+    let failures = draft.all(.client).flatMap(\.evidence).filter { tracks.shows(.failedWrite, $0) }
     return draft.isClientsOnly && !failures.isEmpty
       && failures.allSatisfy { !$0.shows(.connectionError) && ($0.shows(.namesPostgres) || $0.isStatementError) }
   }

@@ -110,7 +110,7 @@ extension RiskSpan {
     guard began >= incident.startedAt - lead,
       over.map({ over in lastSeen.map { $0 <= over + Horizon.trouble } ?? false }) ?? true
     else { return false }
-    let concerned = risk.code == .slot || risk.code == .dcsMember ? facts.directory.canonical(risk.subject) : member
+    let concerned = risk.code == .slot || risk.code == .dcsMember ? facts.log.directory.canonical(risk.subject) : member
     if facts.draft.lostMembers.contains(where: { Unnamed.name($0) == concerned }) { return true }
     // An upstream does not name the standby that misses WAL.
     guard !facts.draft.isReplicaOnly else { return risk.code == .slot && facts.draft.lostMembers.isEmpty }
@@ -118,7 +118,7 @@ extension RiskSpan {
     guard facts.draft.probation != nil || !spells.isEmpty else { return began <= facts.draft.serviceEnd ?? began }
     // A trouble that returns may stay open for hours and would hide all others, so each of its rounds counts alone.
     guard let spell = spells[..<spells.partitioningIndex { $0.from - lead > began }].last else { return false }
-    return spell.to.map { began <= $0 && lastSeen ?? facts.lastAt <= $0 + Horizon.trouble } ?? true
+    return spell.to.map { began <= $0 && lastSeen ?? facts.log.lastAt <= $0 + Horizon.trouble } ?? true
   }
 
   private var expiresQuietly: Bool { repair == nil }

@@ -17,7 +17,7 @@ extension IncidentFacts {
   var secondFault: SecondFault? {
     guard let member = change?.newPrimary, let promoted = milestones.writableAt,
       let end = draft.outages.last(where: { $0.window.contains(promoted) })?.window.to,
-      let spans = observations.servers[member]?.writableSpans.within(Window(from: promoted, to: end))
+      let spans = tracks.servers[member]?.writableSpans.within(Window(from: promoted, to: end))
     else { return nil }
     let gaps = spans.adjacentPairs().compactMap { earlier, later in
       earlier.window.to.flatMap { $0 < later.from ? Window(from: $0, to: later.from) : nil }
@@ -25,7 +25,7 @@ extension IncidentFacts {
     guard let lostAt = gaps.first?.from, let writableAt = gaps.last?.to else { return nil }
     // Patroni passes the health check as soon as it has the lock, which is a moment before the server is writable.
     let sinceReturn = Window(from: max(lostAt, writableAt - Slack.step), to: end + Slack.stamp)
-    let routedAt = observations.proxies.firstUp(of: member, in: sinceReturn)?.at
+    let routedAt = tracks.proxies.firstUp(of: member, in: sinceReturn)?.at
     return SecondFault(member: member, lostAt: lostAt, writableAt: writableAt, routedAt: routedAt)
   }
 

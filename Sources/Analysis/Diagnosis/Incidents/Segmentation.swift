@@ -5,7 +5,7 @@ import Model
 ///
 /// An independent cause after clients work again starts a new incident; a mere symptom within the quiet period still
 /// belongs to the old one.
-struct Segmentation {
+struct Segmentation: ReadsObservations {
   let observations: Observations
   let writes: WritesTrack
   /// Seconds without symptoms before a recurring problem counts as a new incident.
@@ -86,7 +86,7 @@ struct Segmentation {
       ?? recent.last { isDuring(drafts[$0]) }
       ?? recent.last { index in
         guard let end = drafts[index].serviceEnd else { return false }
-        let hasNewLeader = !observations.leadership.terms.after(end + Slack.report).upTo(symptom.start).isEmpty
+        let hasNewLeader = !tracks.leadership.terms.after(end + Slack.report).upTo(symptom.start).isEmpty
         if hasNewLeader { return false }
         // Once clients are served again, a fault that is over explains their single errors, but no further outage.
         let hasCause = drafts[index].disturbances.contains { $0.isTrigger && !$0.isReplicas }
@@ -107,12 +107,12 @@ struct Segmentation {
     let isOfReads = symptom.kind == .client && writes.outages(overlapping: symptom.window).isEmpty
     if isOfReads, draft.disturbances.contains(where: \.isShortage) { return true }
     let span = Window(from: draft.start - Slack.report, to: symptom.window.to)
-    let isReplaced = observations.synchrony.values.contains {
+    let isReplaced = tracks.synchrony.values.contains {
       !$0.spans.within(symptom.window.widened(bySeconds: Slack.stamp)).isEmpty
     }
     return symptom.kind == .client
-      && (isReplaced || observations.has(.noSynchronousStandby, in: span)
-        || observations.has(.abandonedCommit, in: span))
+      && (isReplaced || tracks.has(.noSynchronousStandby, in: span)
+        || tracks.has(.abandonedCommit, in: span))
   }
 
   /// Whether a cause belongs to an existing incident; `overcome` is for `replicaJoins`.
@@ -122,14 +122,14 @@ struct Segmentation {
     if disturbance.isReplicas || isOfLostMember { return replicaJoins(disturbance, draft, &overcome) }
     if draft.isReplicaOnly {
       // An agent finds its server stopped and the lock free in the same round.
-      let isLeaderless = disturbance.evidence.first?.marks(.lockRead) == true && disturbance.member == nil
+      let isLeaderless = tracks.shows(.lockRead, disturbance.evidence.first) && disturbance.member == nil
       return isLeaderless && disturbance.start < draft.start + Slack.step
     }
     guard let end = draft.serviceEnd else { return true }
     if disturbance.start <= end + Slack.stamp { return true }
     // Writes have worked in between, and a stop of everything is no round of a trouble that returns.
     let between = Window(from: draft.start - Slack.report, to: disturbance.start + RuntimeTime.stopGrace)
-    guard observations.stackStops.within(between).isEmpty else { return false }
+    guard tracks.stackStops.within(between).isEmpty else { return false }
     if disturbance.isCrash, disturbance.start <= end + Horizon.recurrence,
       let last = draft.disturbances.last(where: \.stopsWrites), last.isCrash, last.member == disturbance.member
     {
@@ -147,7 +147,7 @@ struct Segmentation {
     if draft.lostMembers.contains(member) {
       let loss = draft.lossOf(member)
       if let overcome, loss <= overcome { return false }
-      let back = observations.restoration(of: member, after: loss)
+      let back = conditions.restoration(of: member, after: loss)
       let isOut = back.map { $0 + Horizon.calm > disturbance.start } ?? true
       if !isOut { overcome = loss }
       return isOut
@@ -160,14 +160,14 @@ struct Segmentation {
   /// Whether a member that first appears after an unnamed primary was replaced is that primary, now a standby.
   private func isFormerPrimary(_ member: String, of draft: IncidentDraft) -> Bool {
     guard let change = draft.changes.last, Unnamed.name(change.oldPrimary) == nil, change.newPrimary != member,
-      let first = observations.appearance(of: member)
+      let first = log.appearance(of: member)
     else { return false }
     return first >= change.acquiredAt && first.seconds(since: change.acquiredAt) < Self.absence
   }
 
   /// Whether an unnamed standby is most likely the member that the incident lost.
   private func isMissingMember(_ draft: IncidentDraft) -> Bool {
-    draft.lostMembers.contains { observations.restoration(of: $0, after: draft.lossOf($0)) == nil }
+    draft.lostMembers.contains { conditions.restoration(of: $0, after: draft.lossOf($0)) == nil }
   }
 
   /// Whether the replica streams from one that failed, or failed at the same moment.
@@ -175,8 +175,8 @@ struct Segmentation {
     let isAtOnce = draft.disturbances.contains { abs($0.start.seconds(since: disturbance.start)) < Slack.step }
     let first = Window(from: disturbance.start, to: disturbance.start + ServerTime.replicationTimeout)
     let upstreams =
-      observations.episode(.unreachableUpstream, of: disturbance.member, in: first)?.named(.host).compactMap(
-        observations.directory.canonical
+      tracks.episode(.unreachableUpstream, of: disturbance.member, in: first)?.named(.host).compactMap(
+        log.directory.canonical
       ) ?? []
     return isAtOnce || upstreams.contains { draft.lostMembers.contains($0) }
   }

@@ -4,7 +4,7 @@ extension IncidentFacts {
   /// Until when the trouble may still pass as everyday noise or maintenance; nil if it cannot.
   var suspectedUntil: Instant? {
     let end = draft.isClientsOnly ? endOfClientsGrace : endOfRestartGrace
-    return end.flatMap { $0 > observations.lastAt ? $0 : nil }
+    return end.flatMap { $0 > log.lastAt ? $0 : nil }
   }
 
   private var endOfClientsGrace: Instant? {
@@ -20,7 +20,7 @@ extension IncidentFacts {
   private var endOfRestartGrace: Instant? {
     let stops = draft.disturbances
     let areShort = stops.allSatisfy { $0.window.seconds ?? 0 <= ServerTime.restart }
-    guard areShort, stops.allSatisfy(observations.isRequestedStop) else { return nil }
+    guard areShort, stops.allSatisfy(tracks.isRequestedStop) else { return nil }
     let awaited = stops.filter { $0.window.to == nil }.map(\.start).min() ?? stops.map(\.start).max()
     return awaited.map { $0 + ServerTime.restart }
   }

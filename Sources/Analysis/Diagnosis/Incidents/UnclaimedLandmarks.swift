@@ -13,7 +13,7 @@ struct UnclaimedLandmarks {
     let (all, ofPrimary) = (Cover(incidents), Cover(incidents.filter { !$0.draft.isReplicaOnly }))
     let unclaimed = landmarks.filter { !($0.concernsPrimary ? ofPrimary : all).contains($0.line.at) }
     return unclaimed.chunked { $1.line.at <= $0.line.at + Horizon.series }.compactMap { group in
-      let parts = observations.disturbances(provenBy: Array(group), number: -1)
+      let parts = observations.landmarkFinder.disturbances(provenBy: Array(group), number: -1)
       guard let first = parts.first else { return nil }
       let ends = parts.map(\.window.to)
       var draft = IncidentDraft(first, serviceEnd: ends.contains(nil) ? nil : ends.compactMap(\.self).max())
@@ -31,7 +31,7 @@ private struct Cover {
 
   init(_ incidents: [IncidentFacts]) {
     starts = incidents.map(\.start)
-    ends = incidents.map { $0.window.to ?? $0.lastAt }.reductions(max)
+    ends = incidents.map { $0.window.to ?? $0.log.lastAt }.reductions(max)
   }
 
   func contains(_ instant: Instant) -> Bool {

@@ -5,12 +5,12 @@ extension CorrelatedLog {
   ///
   /// `dated` has the incidents of the whole log.
   package func undatedIncident(besides dated: [Incident], in cluster: String?) -> Incident? {
-    let landmarks = observations.undatedLandmarks
+    let landmarks = conditions.undatedLandmarks
     // Any trouble of the primary may have cost the proxy its server, and more than once.
     let outages = dated.filter { $0.kind != .replicaOutage && $0.kind != .lastingTrouble }
-    let losses = outages.isEmpty && observations.undatedFailover == nil ? landmarks.losses : []
+    let losses = outages.isEmpty && conditions.undatedFailover == nil ? landmarks.losses : []
     let ofProxy = outages.filter { $0.kind == .routingOutage || $0.rootCause.code == .unknown }
-    let possibleRestarts = ofProxy.reduce(observations.stackStops.count) { $0 + max(1, $1.impact.writeOutages.count) }
+    let possibleRestarts = ofProxy.reduce(tracks.stackStops.count) { $0 + max(1, $1.impact.writeOutages.count) }
     let restarts = landmarks.restarts.count > possibleRestarts ? landmarks.restarts : []
     guard !losses.isEmpty || !restarts.isEmpty else { return nil }
 

@@ -45,7 +45,7 @@ extension PhaseReader {
     guard let old = facts.oldPrimary,
       let begun = facts.first(.demotion, of: old) ?? plannedStop(of: old)
     else { return nil }
-    let span = facts.servers[old]?.spans.first { span in
+    let span = facts.tracks.servers[old]?.spans.first { span in
       span.from >= begun.at - Slack.burst && [.stopping, .down, .recovery].contains(span.state)
     }
     let end = span?.began ?? facts.first(.demoted, of: old)
@@ -61,7 +61,7 @@ extension PhaseReader {
 
   /// Whether the log begins before another member took over.
   private var isLossSeen: Bool {
-    guard let change = facts.change, let first = facts.observations.edges().first else { return false }
+    guard let change = facts.change, let first = facts.log.edges().first else { return false }
     return first.at < change.acquiredAt
   }
 
@@ -71,11 +71,11 @@ extension PhaseReader {
     }
     let from = Edge(fault, by: change.faultEvidence.first { $0.at == fault })
     let to = edge(at: free, [.race, .lockTaken])
-    let isReleased = facts.observations.shows(.lockRelease, to.by)
+    let isReleased = facts.tracks.shows(.lockRelease, to.by)
     return phase(.detection, member: change.oldPrimary, from: from, to: to, wait: .lockFree) {
       isReleased
         ? "\(change.oldPrimary) released the leader lock itself."
-        : facts.manager.detection(of: change.oldPrimary, isPlanned: change.isPlanned)
+        : facts.tracks.manager.detection(of: change.oldPrimary, isPlanned: change.isPlanned)
     }
   }
 
@@ -84,7 +84,7 @@ extension PhaseReader {
     let from = edge(at: free, [.race])
     let to = Edge(change.acquiredAt, by: change.acquired)
     return phase(.election, member: change.newPrimary, from: from, to: to, wait: .election) {
-      facts.manager.hasLock
+      facts.tracks.manager.hasLock
         ? "The candidates compared their WAL positions until \(change.newPrimary) took the lock."
         : "The standbys' WAL positions were compared until \(change.newPrimary) was chosen."
     }
@@ -97,7 +97,7 @@ extension PhaseReader {
     let from = edge(at: elected, [.lockTaken, .round])
     let to = edge(at: milestones.writableAt, .writable)
     return phase(.promotion, member: member, from: from, to: to, wait: .promotion) {
-      "\(member) \(facts.manager.hasChosen) but was still leaving recovery and did not accept writes."
+      "\(member) \(facts.tracks.manager.hasChosen) but was still leaving recovery and did not accept writes."
     }
   }
 }

@@ -16,19 +16,20 @@ package struct LockWait: Sendable {
 
   init?(in incident: Incident, _ facts: IncidentFacts, settings: [ObservedSetting]) {
     guard incident.kind == .primaryOutage, Self.losses.contains(incident.rootCause.code),
-      facts.isManagerShown, facts.manager.hasLock, !facts.isPaused, let holder = facts.oldPrimary,
-      facts.lock.spans.last(where: { $0.state != .free })?.state == .held(by: holder)
+      facts.tracks.isManagerShown, facts.tracks.manager.hasLock, !facts.conditions.isPaused,
+      let holder = facts.oldPrimary,
+      facts.tracks.lock.spans.last(where: { $0.state != .free })?.state == .held(by: holder)
     else { return nil }
     let fault = facts.milestones.faultAt ?? facts.start
-    let agent = facts.agents[holder]
+    let agent = facts.tracks.agents[holder]
     let round = agent?.lastRound()?.at ?? fault
     guard round <= fault + Slack.stamp, agent?.starts.last?.at ?? fault <= fault else { return nil }
     let setting = settings.last { $0.setting == "ttl" }
     let stated = setting?.value.flatMap(Double.init)
-    let ttl = stated ?? min(max(facts.timing.ttl, setting?.lower ?? 0), setting?.upper ?? .infinity)
-    let free = facts.lock.spans.last.flatMap { $0.state == .free ? max(fault, $0.from) : nil }
+    let ttl = stated ?? min(max(facts.tracks.timing.ttl, setting?.lower ?? 0), setting?.upper ?? .infinity)
+    let free = facts.tracks.lock.spans.last.flatMap { $0.state == .free ? max(fault, $0.from) : nil }
     // Patroni may be set to leave repeated heartbeats out.
-    expiresAt = max(round, fault - facts.timing.round) + ttl
+    expiresAt = max(round, fault - facts.tracks.timing.round) + ttl
     assumedTTL = stated == nil ? ttl : nil
     phase = Phase(
       name: .detection,
@@ -36,7 +37,7 @@ package struct LockWait: Sendable {
       from: fault,
       to: free,
       duration: free?.seconds(since: fault),
-      minimum: free == nil ? max(0, facts.lastAt.seconds(since: fault)) : nil,
+      minimum: free == nil ? max(0, facts.log.lastAt.seconds(since: fault)) : nil,
       uncertainty: 0,
       slack: 0,
       explanation: "No other member can take over until the leader lock is free.",
@@ -50,9 +51,10 @@ extension CorrelatedLog {
   package var isLossFresh: Bool {
     guard let index = incidents.lastIndex(where: { $0.status == .ongoing }) else { return false }
     let facts = facts[index]
-    return facts.kind == .primaryOutage && incidents[index].rootCause.code == .unknown && facts.manager.hasLock
-      && !facts.isPaused
-      && observations.missedLeader != nil && facts.lastAt.seconds(since: facts.start) <= facts.timing.round + Slack.step
+    return facts.kind == .primaryOutage && incidents[index].rootCause.code == .unknown && facts.tracks.manager.hasLock
+      && !facts.conditions.isPaused
+      && changes.missedLeader != nil
+      && facts.log.lastAt.seconds(since: facts.start) <= facts.tracks.timing.round + Slack.step
   }
 
   package var lockWait: LockWait? {

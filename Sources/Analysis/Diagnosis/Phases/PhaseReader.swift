@@ -57,7 +57,7 @@ extension PhaseReader {
     var to = to ?? (back ?? sequel?.end).map { Edge($0) }
     if let boundary = facts.boundary, to?.at ?? boundary >= boundary { to = Edge(boundary) }
     let end = to.map { max($0.at, from.at) }
-    let isMeasured = [from.by, to?.by].allSatisfy { $0.map(facts.coverage.hasTime) ?? true }
+    let isMeasured = [from.by, to?.by].allSatisfy { $0.map(facts.tracks.coverage.hasTime) ?? true }
     let duration = isMeasured ? end?.seconds(since: from.at) : nil
     let isOfOtherOutage = facts.draft.outages.count > 1 && wait.flatMap { path.graph?.wait($0)?.end } != end
     return Phase(
@@ -67,18 +67,18 @@ extension PhaseReader {
       to: end,
       duration: duration,
       minimum: duration == nil
-        ? max(0, (to?.by?.earliest ?? end ?? sequel?.lastAt ?? facts.lastAt).seconds(since: from.at)) : nil,
+        ? max(0, (to?.by?.earliest ?? end ?? sequel?.lastAt ?? facts.log.lastAt).seconds(since: from.at)) : nil,
       uncertainty: max(from.by?.uncertainty ?? 0, to?.by?.uncertainty ?? 0),
       slack: isOfOtherOutage ? nil : wait.flatMap { path.graph?.slack(of: $0) },
       explanation: explanation(),
-      evidence: [from.by, to?.by].compactMap { $0 }.map(facts.observations.evidence)
+      evidence: [from.by, to?.by].compactMap { $0 }.map(facts.tracks.evidence)
     )
   }
 
   /// The edge at an instant, with the first of the steps that was taken then as evidence.
-  func edge(at instant: Instant?, _ steps: Step...) -> Edge? { instant.map { edge(at: $0, steps) } }
+  func edge(at instant: Instant?, _ steps: Sign...) -> Edge? { instant.map { edge(at: $0, steps) } }
 
-  func edge(at instant: Instant, _ steps: [Step]) -> Edge {
+  func edge(at instant: Instant, _ steps: [Sign]) -> Edge {
     Edge(instant, by: steps.firstNonNil { facts.first($0, in: Window(from: instant, to: instant)) })
   }
 }

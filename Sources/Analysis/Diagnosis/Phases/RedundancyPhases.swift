@@ -38,7 +38,7 @@ extension PhaseReader {
       let after = Window(from: facts.draft.lossOf(member), to: facts.window.to)
       guard let start = facts.first(.launch, of: member, in: after) ?? facts.first(.lastStop, of: member, in: after)
       else { return nil }
-      let back = facts.observations.restoration(of: member, after: after.from)
+      let back = facts.conditions.restoration(of: member, after: after.from)
       let to = edge(at: back, .following)
       return phase(.rejoin, member: member, from: Edge(start), to: to) {
         "\(member) was starting and did not replicate from the new primary yet."
@@ -54,7 +54,7 @@ extension PhaseReader {
     let since = change?.acquiredAt ?? reported?.at ?? facts.start
     let later = Window(from: since, to: facts.window.to)
     let healed = facts.first(.newData, of: split.member, in: later)
-    let back = healed == nil ? facts.observations.restoration(of: split.member, after: since) : nil
+    let back = healed == nil ? facts.conditions.restoration(of: split.member, after: since) : nil
     let from = begun.map { Edge($0) } ?? Edge(since, by: change?.acquired ?? reported)
     let to = healed.map { Edge($0) } ?? edge(at: back, .following)
     return phase(.timelineSplit, member: split.member, from: from, to: to) {

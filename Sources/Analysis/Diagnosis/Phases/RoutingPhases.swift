@@ -54,7 +54,7 @@ extension PhaseReader {
     guard let change = facts.change, let routed else { return nil }
     let from = Edge(change.acquiredAt, by: change.acquired)
     return phase(.routingSwitch, member: change.newPrimary, from: from, to: routed, wait: .routing) {
-      "\(change.newPrimary) \(facts.manager.hasChosen), but the proxy had not marked it UP yet."
+      "\(change.newPrimary) \(facts.tracks.manager.hasChosen), but the proxy had not marked it UP yet."
     }
   }
 
@@ -86,7 +86,7 @@ extension PhaseReader {
     guard let refused = longestRefusal, !isStray(refused) else { return nil }
     let first = refused.first
     let suspect = first.member ?? facts.oldPrimary
-    let history = suspect.flatMap { facts.servers[$0] }
+    let history = suspect.flatMap { facts.tracks.servers[$0] }
     let demoted = history?.spans.last { $0.state == .recovery && $0.from <= first.at }
     // A client that searches several servers for the primary meets standbys, too.
     let isElsewhere = first.member == nil && history?.hasServerLog == true && demoted == nil
@@ -101,7 +101,7 @@ extension PhaseReader {
 
   /// Whether most attempts between the first and the last refusal failed for another reason.
   private func isStray(_ refused: Episode) -> Bool {
-    let failures = facts.clients.writesFailed.within(Window(from: refused.first.at, to: refused.last.at))
+    let failures = facts.tracks.clients.writesFailed.within(Window(from: refused.first.at, to: refused.last.at))
     return refused.seconds > Horizon.trouble && failures.count > refused.count * 4
   }
 
@@ -128,9 +128,9 @@ extension PhaseReader {
     }
     guard let member else { return recovery }
     let window = Window(from: last, to: nil)
-    let writable = facts.servers[member]?.writableSpans.within(window).first
+    let writable = facts.tracks.servers[member]?.writableSpans.within(window).first
     // A proxy prints whole seconds, so its DOWN can seem to come before the last write that it let through.
-    let down = facts.proxies.firstDown(of: member, in: Window(from: max(from, last - Slack.stamp), to: nil))
+    let down = facts.tracks.proxies.firstDown(of: member, in: Window(from: max(from, last - Slack.stamp), to: nil))
     let edges = [writable.map { Edge($0.from, by: $0.began) }, down.map { Edge($0.by) }].compactMap { $0 }
     return edges.min { $0.at < $1.at } ?? recovery
   }
@@ -142,12 +142,12 @@ extension IncidentFacts {
     let isStopped = draft.disturbances.contains(where: \.stopsWrites)
     let ready = lastRoutedAt ?? milestones.writableAt
     guard let start = ready ?? (isStopped ? nil : milestones.faultAt ?? start) else { return nil }
-    let limit = milestones.clientRecoveredAt ?? draft.serviceEnd ?? observations.lastAt
+    let limit = milestones.clientRecoveredAt ?? draft.serviceEnd ?? log.lastAt
     let window = Window(from: start, to: limit).widened(bySeconds: Slack.stamp)
-    let closed = observations.poolers.serverClosed.within(window)
+    let closed = tracks.poolers.serverClosed.within(window)
     let ends = Dictionary(grouping: closed) { $0[.pointer] }
     // A connection that breaks before clients work again did not reach the primary.
-    let reached = observations.poolers.serverConnected.within(window).filter { connection in
+    let reached = tracks.poolers.serverConnected.within(window).filter { connection in
       let end = ends[connection[.pointer]]?.after(index: connection.index).first
       return ![.crashed, .connectFailed, .connectTimeout, .loginFailed].contains(end?.reason)
     }

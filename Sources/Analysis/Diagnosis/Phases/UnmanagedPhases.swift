@@ -30,9 +30,9 @@ extension PhaseReader {
     """
 
   var storeOutages: [Phase] {
-    let witness = facts.oldPrimary.flatMap { facts.observations.storeOutage(of: $0, in: facts.window) }
+    let witness = facts.oldPrimary.flatMap { facts.tracks.storeOutage(of: $0, in: facts.window) }
     guard let member = witness?.member, facts.draft.stackStop == nil else { return [] }
-    return facts.store.unreachable(for: member, in: facts.window).map { span in
+    return facts.tracks.store.unreachable(for: member, in: facts.window).map { span in
       let end = answer(ending: span.window, of: member)
       let to = edge(at: end, .round)
       let wait: Wait.Name? = path.graph?.wait(.store)?.end == span.window.to ? .store : nil
@@ -46,14 +46,16 @@ extension PhaseReader {
   private func answer(ending outage: Window, of member: String) -> Instant? {
     guard let end = outage.to, let last = facts.episode(.storeFailure, of: member, in: outage)?.last
     else { return outage.to }
-    let others = facts.store.unreachable.filter { $0.member != member }.compactMap(\.window.to)
+    let others = facts.tracks.store.unreachable.filter { $0.member != member }.compactMap(\.window.to)
     return others.filter { $0 > last.at && $0 < end }.min() ?? end
   }
 
   var failsafe: Phase? {
     guard let failsafe = facts.episode(.failsafe), let member = failsafe.member else { return nil }
     let step = facts.episode(.stepDown, of: member)?.after(failsafe.last)?.first
-    let end = [facts.agents[member]?.firstRound(after: failsafe.last.at), step].compactMap(\.self).min { $0.at < $1.at }
+    let end = [facts.tracks.agents[member]?.firstRound(after: failsafe.last.at), step].compactMap(\.self).min {
+      $0.at < $1.at
+    }
     return phase(.failsafe, member: member, from: .init(failsafe.first), to: end.map { .init($0) }) {
       "\(member) stayed primary without the DCS because all members answered it."
     }
@@ -67,7 +69,7 @@ extension PhaseReader {
 
   private func stray(_ disturbance: Disturbance) -> Phase {
     let end = disturbance.window.to.map { end in
-      Edge(end, by: disturbance.member.flatMap { facts.servers[$0]?.spans.last(upTo: end)?.began })
+      Edge(end, by: disturbance.member.flatMap { facts.tracks.servers[$0]?.spans.last(upTo: end)?.began })
     }
     let from = Edge(disturbance.start, by: disturbance.evidence.first)
     return phase(.dualPrimary, member: disturbance.member, from: from, to: end) {
@@ -81,20 +83,20 @@ extension PhaseReader {
     let from = edge(at: silence.from, [.round])
     let to = edge(at: silence.to, .round)
     return phase(.stall, member: change.oldPrimary, from: from, to: to) {
-      "\(facts.agentName) on \(change.oldPrimary) logged nothing"
+      "\(facts.tracks.agentName) on \(change.oldPrimary) logged nothing"
         + (stall.extent == .agentOnly ? " while PostgreSQL kept running." : "; no line shows whether PostgreSQL ran.")
     }
   }
 
   private func unmanaged(_ change: LeadershipChange) -> Phase? {
     guard let stall = facts.silence, stall.extent == .agentOnly else { return nil }
-    let writable = facts.servers[change.oldPrimary]?.writableSpans.last { $0.from <= change.acquiredAt }
+    let writable = facts.tracks.servers[change.oldPrimary]?.writableSpans.last { $0.from <= change.acquiredAt }
     guard let writable, writable.window.overlaps(stall.window) else { return nil }
     let ends = [stall.window.to, writable.to].compactMap { $0 }
     let from = Edge(stall.start, by: stall.killed)
     let to = ends.min().map { Edge($0) }
     return phase(.unmanagedPrimary, member: change.oldPrimary, from: from, to: to) {
-      "PostgreSQL on \(change.oldPrimary) was primary without a \(facts.agentName) that could demote it."
+      "PostgreSQL on \(change.oldPrimary) was primary without a \(facts.tracks.agentName) that could demote it."
     }
   }
 

@@ -2,7 +2,7 @@ import Model
 @_spi(Story) import Timeline
 
 /// The lines that neither folding nor a limit may hide.
-struct DecidingLines {
+struct DecidingLines: ReadsObservations {
   private let landmarks: Set<Int>
   /// The positions of the last successful write before each outage.
   private let lastWrites: Set<Int>
@@ -12,7 +12,7 @@ struct DecidingLines {
   /// By line number, the lines that a finding cites for a wait.
   private let waits: [Int: [Evidence]]
   private let undated: Set<Evidence>
-  private let observations: Observations
+  let observations: Observations
 
   /// A wait ends when such an attempt gives up; the finding also cites what stands around it.
   private static let attempts: Set<EventKind> = [
@@ -29,7 +29,7 @@ struct DecidingLines {
     let reasons = incidents.flatMap { [$0.rootCause] + ($0.otherOutages ?? []).map(\.cause) }
     causes = Dictionary(grouping: reasons.compactMap(\.evidence.first), by: \.line)
     waits = Dictionary(grouping: incidents.flatMap(Self.endsOfWaits), by: \.line)
-    let proven = observations.undatedLandmarks
+    let proven = observations.conditions.undatedLandmarks
     undated = Set(proven.losses + proven.restarts)
   }
 
@@ -52,9 +52,9 @@ struct DecidingLines {
     let cited =
       causes[line.lineNumber, default: []]
       + (Self.attempts.contains(line.kind) ? waits[line.lineNumber, default: []] : [])
-    return !cited.isEmpty && cited.contains(observations.evidence(line))
+    return !cited.isEmpty && cited.contains(tracks.evidence(line))
   }
 
   /// `line` has no time.
-  func isUndatedLandmark(_ line: Occurrence) -> Bool { undated.contains(observations.evidence(line)) }
+  func isUndatedLandmark(_ line: Occurrence) -> Bool { undated.contains(tracks.evidence(line)) }
 }

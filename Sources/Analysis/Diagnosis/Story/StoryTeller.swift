@@ -5,8 +5,8 @@ import Model
 /// The timeline of a cluster's whole log: one row an act, without routine, and with repetitions folded.
 ///
 /// A row restates its line, so it is true whatever the analysis concludes. An incident is a range of the rows.
-struct StoryTeller {
-  private let observations: Observations
+struct StoryTeller: ReadsObservations {
+  let observations: Observations
   private let deciding: DecidingLines
   private let folds: [StoryFold]
 
@@ -19,7 +19,7 @@ struct StoryTeller {
   init(_ observations: Observations, deciding: DecidingLines, ranges: [Window]) {
     var edges = ranges.map(Self.widened).flatMap { [$0.from, $0.to.map { $0 + Slack.tick }] }.compacted().sorted()[...]
     var (folding, news) = (StoryFolding(), StoryNews())
-    for line in observations.events(within: .always) {
+    for line in observations.log.events(within: .always) {
       while let edge = edges.first, edge <= line.at {
         edges.removeFirst()
         folding.divide()
@@ -54,7 +54,7 @@ struct StoryTeller {
   var undatedRows: [TimelineEntry] {
     var news = StoryNews()
     var runs: [StoryFold] = []
-    for line in observations.undatedEvents {
+    for line in conditions.undatedEvents {
       let rank = deciding.isUndatedLandmark(line) ? .deciding : news.rank(of: line)
       guard rank > .detail else { continue }
       guard let place = Self.placeOfSame(as: line, among: runs) else {
@@ -93,7 +93,7 @@ struct StoryTeller {
   private func rows(of folds: [StoryFold]) -> [TimelineEntry] {
     guard folds.count > Self.limit else { return folds.map(entry) }
     let groups = folds.map { fold in
-      let writer = fold.first.member ?? observations.name(of: fold.first.source)
+      let writer = fold.first.member ?? log.name(of: fold.first.source)
       return RowLimit.Row(group: [fold.first.kind.rawValue, writer], rank: fold.rank)
     }
     let kept = RowLimit.kept(of: groups, limit: Self.limit)
@@ -103,17 +103,17 @@ struct StoryTeller {
 
   private func entry(_ fold: StoryFold) -> TimelineEntry {
     let line = fold.first
-    let isSpread = observations.coverage.hasTime(fold.last) && fold.last.at != line.at
+    let isSpread = tracks.coverage.hasTime(fold.last) && fold.last.at != line.at
     let repetition = fold.count > 1 ? " ×\(fold.count)\(isSpread ? " until \(fold.last.at.timeOfDay)" : "")" : ""
     var entry = TimelineEntry(
       at: line.at,
       uncertainty: line.uncertainty,
-      source: observations.name(of: line.source),
+      source: log.name(of: line.source),
       component: TypedLine(line)?.program ?? line.component.name,
       member: line.member,
       kind: line.kind.rawValue,
       summary: (fold.sentence ?? StoryWords.sentence(for: line, without: fold.varying)) + repetition,
-      evidence: observations.evidence(line)
+      evidence: tracks.evidence(line)
     )
     entry.count = fold.count > 1 ? fold.count : nil
     entry.deciding = fold.rank == .deciding ? true : nil

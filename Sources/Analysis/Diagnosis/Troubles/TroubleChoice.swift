@@ -14,7 +14,7 @@ package struct TroubleChoice {
 
   init(_ log: CorrelatedLog, isPost: Bool) {
     self.log = log
-    let isPaste = isPost || log.observations.isExcerpt
+    let isPaste = isPost || log.silences.isExcerpt
     self.isPaste = isPaste
     var (told, noise) = ([TroubleEpisode](), [TroubleEpisode]())
     let tasks = log.troubles.filter { $0.isOpen && $0.answer.namesTask }
@@ -62,7 +62,7 @@ package struct TroubleChoice {
       return true
     }
     return trouble.component.role == .server && trouble.answer.breaks != .server
-      && incident.milestones.leaderElectedAt.map { log.observations.lastAt <= $0 + Slack.report } == true
+      && incident.milestones.leaderElectedAt.map { log.log.lastAt <= $0 + Slack.report } == true
   }
 
   /// Whether it breaks nothing, and came while all was well or at an unknown time, so that it explains no incident.
@@ -76,10 +76,11 @@ package struct TroubleChoice {
   /// A second start may be one of a crash loop.
   private func hasJustReturned(_ member: String, in incident: Incident) -> Bool {
     let observations = log.observations
-    guard !isPaste, isExplained, let start = observations.agents[member]?.starts.after(incident.startedAt).only else {
+    guard !isPaste, isExplained, let start = observations.tracks.agents[member]?.starts.after(incident.startedAt).only
+    else {
       return false
     }
-    return observations.lastAt <= start.at + observations.timing.lateRound + Slack.report
+    return observations.log.lastAt <= start.at + observations.tracks.timing.lateRound + Slack.report
   }
 
   /// Whether a standby, or a program on the clients' way, only misses a primary whose loss the incident tells.
@@ -92,8 +93,8 @@ package struct TroubleChoice {
     guard isOfWay || trouble.answer.missesUpstream && trouble.member != incident.oldPrimary else { return false }
     return incident.milestones.leaderElectedAt.map {
       isOfWay
-        ? log.observations.lastAt <= $0 + ProxyTime.poolerAttempt
-        : trouble.latest <= $0 + log.observations.timing.lateRound
+        ? log.log.lastAt <= $0 + ProxyTime.poolerAttempt
+        : trouble.latest <= $0 + log.tracks.timing.lateRound
     } ?? true
   }
 
@@ -131,7 +132,7 @@ package struct TroubleChoice {
 
   /// The most serious first.
   var listed: [TroubleEpisode] {
-    let isExcerpt = log.observations.isExcerpt
+    let isExcerpt = log.silences.isExcerpt
     let left = troubles.filter { trouble in
       guard !trouble.isCited, trouble.isOpen || trouble.answer.rule?.until.isEmpty != false else { return false }
       if isExcerpt || !trouble.isPassing && trouble.severity == .critical { return true }
@@ -149,7 +150,7 @@ package struct TroubleChoice {
   /// Causes that their signs name exactly; a harmless line is told only if there is nothing else to say.
   package var problems: [TroubleEpisode] {
     let isUnclear = log.incidents.isEmpty && log.grounds.end?.isAtWork != true
-    if isUnclear, log.observations.isQuiet(in: .always), troubles.allSatisfy({ $0.answer.rank == .harmless }) {
+    if isUnclear, log.log.isQuiet(in: .always), troubles.allSatisfy({ $0.answer.rank == .harmless }) {
       return Array(
         troubles.filter { $0.answer.level ?? .info >= .warning || $0.answer.rule?.says.isEmpty == false }.prefix(1)
       )

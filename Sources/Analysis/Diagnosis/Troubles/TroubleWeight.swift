@@ -19,7 +19,7 @@ extension CorrelatedLog {
     let isBurst = trouble.pace ?? .infinity < Horizon.delay
     let hasWorkResumed =
       !isPaste && !trouble.isOpen && trouble.last.at != nil && grounds.end?.isAtWork == true
-      && observations.lastAt > trouble.latest + Horizon.series
+      && log.lastAt > trouble.latest + Horizon.series
     let isGrave = answer.isGrave && (!answer.isOfSession || isBurst) && !hasWorkResumed
     let isBreaking = answer.isLasting || isGrave || trouble.closesEntrance
     guard !isBreaking, !(trouble.isCited && !trouble.isAside),

@@ -110,7 +110,7 @@ extension MemberOutlook {
   /// `typed` is where the commands in the log were run.
   init(_ tracks: MemberEnd, in observations: Observations, typed: Runtime.Kind?) {
     let (name, condition) = (tracks.name, tracks.condition)
-    let end = MemberAtEnd(name, in: observations)
+    let end = MemberAtEnd(name, in: observations.conditions)
     let login = end.refusedLogin
     self.init(
       name: name,
@@ -133,38 +133,39 @@ extension MemberOutlook {
       rewindObstacle: end.rewindObstacle,
       isCutOff: tracks.dcs != nil,
       mayBeFrozen: tracks.mayBeFrozen,
-      isAgentKilled: observations.lastingKill(of: name) != nil,
-      hasServerLog: observations.servers[name]?.hasServerLog ?? false,
+      isAgentKilled: observations.conditions.lastingKill(of: name) != nil,
+      hasServerLog: observations.tracks.servers[name]?.hasServerLog ?? false,
       lacksSpace: !condition.isGood && end.lacksSpace,
       isStreamBroken: tracks.replication.map {
-        let since = max($0.since, observations.leadership.terms.last?.from ?? $0.since)
-        return $0.value == .broken && observations.lastAt > since + observations.timing.lateRound
+        let since = max($0.since, observations.tracks.leadership.terms.last?.from ?? $0.since)
+        return $0.value == .broken && observations.log.lastAt > since + observations.tracks.timing.lateRound
       } ?? false
     )
     runtime.isSpilo = runtime.filling(dataDirectoryWord).hasPrefix("/home/postgres/pgdata/pgroot/")
-    runtime.serverPort = observations.configuration.placeholders["PGPORT"]
-    runtime.supervised["patroni"] = observations.supervision(ofAgentOf: name)
-    isListedOnOldTimeline = observations.listing?.isLeftBehind(name) == true
+    runtime.serverPort = observations.log.configuration.placeholders["PGPORT"]
+    runtime.supervised["patroni"] = observations.tracks.supervision(ofAgentOf: name)
+    isListedOnOldTimeline = observations.conditions.listing?.isLeftBehind(name) == true
     isTaggedNotToLead = end.isTaggedNotToLead
-    (silence, cannotFollow) = (observations.silence(of: name)?.meaning, end.cannotFollow)
-    isNameGuessed = observations.directory.isNamedByRole(name) && observations.agents[name]?.lastRound() == nil
+    (silence, cannotFollow) = (observations.silences.silence(of: name)?.meaning, end.cannotFollow)
+    isNameGuessed =
+      observations.log.directory.isNamedByRole(name) && observations.tracks.agents[name]?.lastRound() == nil
   }
 
   private static func runtime(of member: String, in observations: Observations, typed: Runtime.Kind?) -> Runtime {
     if let container = Runtime(containerOf: member, in: observations) { return container }
-    let place = observations.place(of: member)
+    let place = observations.tracks.place(of: member)
     var runtime =
-      observations.manager == .cloudNativePG
+      observations.tracks.manager == .cloudNativePG
       ? Runtime(kind: .pod, name: member)
       : Runtime(source: place.name, framing: place.framing ?? .plain, member: member, typed: typed, pod: place.pod)
-    if runtime.kind == .host, observations.isNamedAsContainer(member) { runtime.kind = .container }
+    if runtime.kind == .host, observations.tracks.isNamedAsContainer(member) { runtime.kind = .container }
     if place.isService { runtime = Runtime(kind: .composeService, name: place.name) }
-    runtime.locate(observations.directory.source(of: member), in: observations)
+    runtime.locate(observations.log.directory.source(of: member), in: observations)
     // A log file has no tag, but only Debian's template reads a file that is named after a version and a cluster.
     if runtime.kind == .host, place.framing ?? .plain == .plain, runtime.unit(of: "patroni") == "patroni",
-      let file = observations.configuration.placeholders["PATRONI_YML"],
+      let file = observations.log.configuration.placeholders["PATRONI_YML"],
       let instance = file.wholeMatch(of: #//etc/patroni/([0-9.]+-[\w.-]+)\.yml/#)?.1,
-      observations.configuration.placeholders["CLUSTER"] == String(instance)
+      observations.log.configuration.placeholders["CLUSTER"] == String(instance)
     {
       runtime.units.insert("patroni@\(instance)")
     }

@@ -28,48 +28,48 @@ extension Runtime {
     in observations: Observations,
     typed: Runtime.Kind? = nil
   ) {
-    let name = observations.node(of: source) ?? component
+    let name = observations.log.node(of: source) ?? component
     self.init(
       source: name,
       framing: observations.framing(of: source),
       member: observations.areServicesNumbered ? "" : name,
       typed: typed,
-      pod: observations.sources[source]?.pod
+      pod: observations.log.sources[source]?.pod
     )
-    if kind == .host, !observations.namesHost(source) { self.name = unknown }
+    if kind == .host, !observations.log.namesHost(source) { self.name = unknown }
     locate(source, in: observations)
-    self = Runtime(containerOf: observations.name(of: source), in: observations) ?? self
-    supervised[component] = observations.supervision(of: component, in: source)
-    if component == "haproxy" { proxyMaster = observations.proxyMaster(in: source) }
+    self = Runtime(containerOf: observations.log.name(of: source), in: observations) ?? self
+    supervised[component] = observations.tracks.supervision(of: component, in: source)
+    if component == "haproxy" { proxyMaster = observations.tracks.proxyMaster(in: source) }
   }
 
   /// The container of a member, a source or a host, if Docker, a Compose file or the other prefixes show its name.
   init?(containerOf name: String, in observations: Observations) {
-    let known = observations.knownContainer(of: name) ?? observations.configuredService(of: name)
+    let known = observations.log.knownContainer(of: name) ?? observations.log.configuredService(of: name)
     if let known, known.name.isEmpty {
-      self.init(kind: .composeService, name: known.service, origin: observations.origin, container: known)
+      self.init(kind: .composeService, name: known.service, origin: observations.log.origin, container: known)
       return
     }
-    guard let container = known?.name ?? observations.numberedContainer(of: name) else { return nil }
+    guard let container = known?.name ?? observations.log.numberedContainer(of: name) else { return nil }
     self.init(kind: .container, name: container, container: known)
   }
 
   /// The proxy or pooler that only a client's error names; under Compose, a host's name is that of its service.
   init?(missed program: ComponentRole, in observations: Observations) {
-    guard observations.isOfCompose, let host = observations.missedEntrance(program) else { return nil }
-    let isContainer = observations.sources.contains { $0.name == host }
+    guard observations.isOfCompose, let host = observations.log.missedEntrance(program) else { return nil }
+    let isContainer = observations.log.sources.contains { $0.name == host }
     self =
       Runtime(containerOf: host, in: observations)
-      ?? Runtime(kind: isContainer ? .container : .composeService, name: host, origin: observations.origin)
+      ?? Runtime(kind: isContainer ? .container : .composeService, name: host, origin: observations.log.origin)
   }
 
   /// What a fetcher knows of a source overrides what its name suggests.
   mutating func locate(_ source: SourceID?, in observations: Observations) {
-    let own = source.flatMap { observations.sources[$0]?.origin }
-    origin = own ?? observations.origin
+    let own = source.flatMap { observations.log.sources[$0]?.origin }
+    origin = own ?? observations.log.origin
     // podman-compose prints the names of services, not those of containers.
     if kind == .container, origin.isPodman { kind = .composeService }
-    if kind == .host { units = observations.units(on: name) }
+    if kind == .host { units = observations.conditions.units(on: name) }
     guard let own, own[.pod] == nil, let known = own[.service] ?? own[.container] ?? own[.host] else { return }
     (kind, name) = (own[.service] != nil ? .composeService : own[.container] != nil ? .container : .host, known)
   }
@@ -89,33 +89,34 @@ extension TypedCommands {
 extension Observations {
   /// The values of placeholders that files give, or else lines.
   var placeholders: [String: String] {
-    ["CLUSTER": mentionedScope, "HAPROXY_CFG": mentionedProxyFile].compactMapValues(\.self)
-      .filter { ShellWord.isPlain($1) }.merging(configuration.placeholders) { $1 }
+    ["CLUSTER": log.mentionedScope, "HAPROXY_CFG": log.mentionedProxyFile].compactMapValues(\.self)
+      .filter { ShellWord.isPlain($1) }.merging(log.configuration.placeholders) { $1 }
   }
 
   /// A store of logs also has containers that belong to no project.
   fileprivate var isOfCompose: Bool {
-    guard origin[.project] == nil else { return true }
-    return origin[.container] == nil
-      && directory.members.contains { [.compose, .composeTimestamps].contains(place(of: $0).framing) }
+    guard log.origin[.project] == nil else { return true }
+    return log.origin[.container] == nil
+      && log.directory.members.contains { [.compose, .composeTimestamps].contains(tracks.place(of: $0).framing) }
   }
 
   func checkArguments(for members: [Runtime]) -> [String] {
-    guard manager == .patroni else { return [] }
-    guard origin.access.check.isEmpty, isManagerShown else { return origin.access.check }
+    guard tracks.manager == .patroni else { return [] }
+    guard log.origin.access.check.isEmpty, tracks.isManagerShown else { return log.origin.access.check }
     if members.allSatisfy({ $0.kind == .host }) {
-      return memberHosts.filter(ShellWord.isPlain).sorted().map { "ssh://" + $0 }
+      return log.memberHosts.filter(ShellWord.isPlain).sorted().map { "ssh://" + $0 }
     }
     guard isOfCompose, members.contains(where: \.isDocker) else { return [] }
-    return ["--compose"] + (origin[.project].map { ["--", "-p", $0] } ?? [])
+    return ["--compose"] + (log.origin[.project].map { ["--", "-p", $0] } ?? [])
   }
 
   /// Compose numbers all containers of a project or none, so the members' names show whether the others have a number.
   var areServicesNumbered: Bool {
-    directory.members.contains { member in
-      guard let source = directory.source(of: member) else { return false }
-      let container = name(of: source)
-      return container != member && MemberPlace.service(container) != container && numberedContainer(of: member) == nil
+    log.directory.members.contains { member in
+      guard let source = log.directory.source(of: member) else { return false }
+      let container = log.name(of: source)
+      return container != member && MemberPlace.service(container) != container
+        && log.numberedContainer(of: member) == nil
     }
   }
 }

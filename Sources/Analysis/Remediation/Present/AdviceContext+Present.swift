@@ -12,7 +12,7 @@ extension AdviceContext {
     members = zip(present.members, end.members).map { asked, tracks in
       var outlook = MemberOutlook(tracks, in: log.observations, typed: nil)
       if asked.patroni.process != .unknown { outlook.runtime.place(at: asked.patroni) }
-      outlook.wasStandby = log.observations.servers[asked.name]?.finalState == .recovery && asked.name != leader
+      outlook.wasStandby = log.tracks.servers[asked.name]?.finalState == .recovery && asked.name != leader
       if asked.patroni.isRunning { outlook.cannotConnect = asked.unreached[leader ?? ""] != nil }
       outlook.wal = asked.wal
       outlook.mayHaveLostWrites = log.incidents.map(\.impact.lostWrites).contains {

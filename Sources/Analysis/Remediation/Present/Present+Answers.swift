@@ -5,7 +5,7 @@ import Model
 extension Present {
   /// The answers of the cluster that a log is about, under the log's names; nil if no member has been found.
   package init?(_ answers: InsideAnswers, about observations: Observations) {
-    let directory = observations.directory
+    let directory = observations.log.directory
     func canonical(_ name: String) -> String {
       let node = answers.members.first { $0.name == name }?.patroni.node
       return directory.canonical(name) ?? node.flatMap { directory.canonical($0) } ?? name
@@ -39,13 +39,13 @@ extension Present {
       var entrance = answer
       if case .member(let name) = answer.way { entrance.way = .member(canonical(name)) }
       if answer.way == .nowhere, !answer.program.isProxy,
-        observations.isJustResumed(pooler: answer.program.node, at: answers.at)
+        observations.conditions.isJustResumed(pooler: answer.program.node, at: answers.at)
       {
         entrance.way = .unknown
       }
       // A way may be inferred, or lead to another database than the paused one.
-      if let pause = observations.openPause, !answer.program.isProxy,
-        observations.name(of: pause.source) == answer.program.node
+      if let pause = observations.conditions.openPause, !answer.program.isProxy,
+        observations.log.name(of: pause.source) == answer.program.node
       {
         entrance.way = .nowhere
       }
@@ -53,7 +53,7 @@ extension Present {
       (entrance.members, entrance.unreached) = (answer.members.map(canonical), renamed(answer.unreached))
       let checked = answer.checked.map(canonical)
       // Without its statistics, only its log tells this.
-      entrance.lost += observations.membersLost(byProxy: answer.program.node).filter {
+      entrance.lost += observations.conditions.membersLost(byProxy: answer.program.node).filter {
         entrance.way != .member($0) && answer.program.isProxy && !checked.contains($0)
       }
       entrance.deadReadPorts = answer.deadReadPorts.mapValues { $0.map(canonical) }
@@ -66,7 +66,7 @@ extension Present {
     let isOnHosts = own.contains { $0.patroni.container == nil }
     let asked = answers.members.map { canonical($0.name) }
     // A proxy may have servers that are no members.
-    let logged = known.members.map(\.name).filter(observations.isNamedBesideProxy)
+    let logged = known.members.map(\.name).filter(observations.log.isNamedBesideProxy)
     for name in (cluster.members.map(\.name) + (isOnHosts ? logged : [])).distinct
     where !asked.contains(name) {
       add(unasked: name, in: cluster, isOnHost: isOnHosts)

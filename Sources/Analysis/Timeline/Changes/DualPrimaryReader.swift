@@ -14,10 +14,10 @@ public struct PrimaryOverlap: Hashable, Sendable {
 }
 
 /// Compares the times in which two members accepted writes, within the uncertainty of their clocks.
-public struct DualPrimaryReader {
-  let observations: Observations
+public struct DualPrimaryReader: ReadsChanges {
+  let changes: Changes
 
-  public init(observations: Observations) { self.observations = observations }
+  public init(changes: Changes) { self.changes = changes }
 
   /// One is enough to rule out `excluded`, and a forged log may have hundreds for each change.
   private static let mostRivals = 4
@@ -28,15 +28,15 @@ public struct DualPrimaryReader {
       (overlap.isProven ? 1 : 0, overlap.window.seconds ?? .infinity)
     }
     // A search for trouble finds promotions, but not the ends of primaries.
-    guard !observations.coverage.routine.isSearchResult else { return nil }
+    guard !tracks.coverage.routine.isSearchResult else { return nil }
     return changes.flatMap(rivalries).compactMap(overlap).max { gravity($0) < gravity($1) }
   }
 
   /// The change, and the same from each earlier primary whose server is not known to have stopped by then.
   private func rivalries(in change: LeadershipChange) -> [LeadershipChange] {
-    let others = observations.directory.members.filter { member in
-      ![change.oldPrimary, change.newPrimary].contains(member) && !observations.leadership.outsiders.contains(member)
-        && observations.serverState(of: member, at: change.acquiredAt).isWritable
+    let others = log.directory.members.filter { member in
+      ![change.oldPrimary, change.newPrimary].contains(member) && !tracks.leadership.outsiders.contains(member)
+        && tracks.serverState(of: member, at: change.acquiredAt).isWritable
     }
     return [change]
       + others.prefix(Self.mostRivals).map { member in
@@ -49,12 +49,12 @@ public struct DualPrimaryReader {
   /// The time in which both the old and the new primary accepted writes, if that is proven or possible.
   private func overlap(in change: LeadershipChange) -> PrimaryOverlap? {
     guard let (oldSpan, newSpan) = spans(of: change) else { return nil }
-    let end = min(oldSpan.to ?? observations.lastAt, newSpan.to ?? observations.lastAt)
+    let end = min(oldSpan.to ?? log.lastAt, newSpan.to ?? log.lastAt)
     guard end.seconds(since: newSpan.from) > Slack.burst else { return nil }
-    let silence = observations.silence(ofPrimary: change.oldPrimary, around: newSpan.from)
+    let silence = silences.silence(ofPrimary: change.oldPrimary, around: newSpan.from)
     guard let first = signOfLife(of: change.oldPrimary, after: newSpan.from, until: end) else {
       guard oldSpan.to == nil, silence?.leavesServerRunning == true else { return nil }
-      let lines = [newSpan.began, observations.agents[change.oldPrimary]?.signs.last].compactMap(\.self)
+      let lines = [newSpan.began, tracks.agents[change.oldPrimary]?.signs.last].compactMap(\.self)
       return PrimaryOverlap(
         old: change.oldPrimary,
         new: change.newPrimary,
@@ -66,14 +66,14 @@ public struct DualPrimaryReader {
     let lag = clockLag(in: change)
     let proof = signOfLife(of: change.oldPrimary, after: min(newSpan.from + lag, end), until: end) ?? first
     // The line must be later than the new primary's first write access in spite of both clocks' uncertainty.
-    let doubt = max(lag, newSpan.began.map { observations.clockDoubt(between: proof, $0) } ?? 0)
+    let doubt = max(lag, newSpan.began.map { tracks.clockDoubt(between: proof, $0) } ?? 0)
     // In a file of its own, the last lines of a dead primary with a fast clock look the same.
     let isApart =
-      observations.sources[proof.source]?.input != newSpan.began.flatMap { observations.sources[$0.source]?.input }
-    let mayBeSkew = isApart || observations.leadership.terms.last(upTo: change.acquiredAt)?.lateBeat != nil
+      log.sources[proof.source]?.input != newSpan.began.flatMap { log.sources[$0.source]?.input }
+    let mayBeSkew = isApart || tracks.leadership.terms.last(upTo: change.acquiredAt)?.lateBeat != nil
     let isProven = (oldSpan.to != nil || !mayBeSkew) && proof.earliest > (newSpan.began?.latest ?? newSpan.from) + doubt
     let isFrozen = isProven && silence.map { $0.extent != .agentOnly && $0.window.to != nil } == true
-    let thaw = observations.agents[change.oldPrimary]?.signs.first(after: newSpan.from)?.at ?? proof.at
+    let thaw = tracks.agents[change.oldPrimary]?.signs.first(after: newSpan.from)?.at ?? proof.at
     return PrimaryOverlap(
       old: change.oldPrimary,
       new: change.newPrimary,
@@ -88,7 +88,7 @@ public struct DualPrimaryReader {
 
   /// How far the new leader's clock may be behind if it seems to take a lock that the old one still renewed, in seconds.
   private func clockLag(in change: LeadershipChange) -> Double {
-    lastRenewal(after: change).map { $0 + observations.timing.ttl } ?? 0
+    lastRenewal(after: change).map { $0 + tracks.timing.ttl } ?? 0
   }
 
   /// A note on the first change whose order is impossible, as the DCS gives the lock to one member at a time.
@@ -104,13 +104,13 @@ public struct DualPrimaryReader {
   /// The seconds from a takeover to the old leader's last renewal, if they are by different clocks and near each other.
   private func lastRenewal(after change: LeadershipChange) -> Double? {
     guard let lock = change.acquired, lock.kind == .leaderAcquired,
-      let beats = observations.agents[change.oldPrimary]?.heartbeats,
+      let beats = tracks.agents[change.oldPrimary]?.heartbeats,
       var last = beats.last(upTo: lock.at) ?? beats.first, last.statedRole == .leader
     else { return nil }
-    let isPastedAfter = last.source == lock.source && !observations.directory.isMixed(change.oldPrimary)
-    guard isPastedAfter || observations.clockDoubt(between: last, lock) > 0 else { return nil }
+    let isPastedAfter = last.source == lock.source && !log.directory.isMixed(change.oldPrimary)
+    guard isPastedAfter || tracks.clockDoubt(between: last, lock) > 0 else { return nil }
     for beat in beats.after(lock.at) {
-      guard beat.statedRole == .leader, beat.folded != nil || beat.at <= last.at + observations.timing.slowRound else {
+      guard beat.statedRole == .leader, beat.folded != nil || beat.at <= last.at + tracks.timing.slowRound else {
         break
       }
       last = beat
@@ -126,39 +126,39 @@ public struct DualPrimaryReader {
     -> DualPrimaryVerdict
   {
     if let overlap { return overlap.isProven ? .proven : .possible }
-    guard !observations.mayLackAnyLine, !observations.coverage.mayHaveCut(in: trouble) else { return .unknown }
+    guard !silences.mayLackAnyLine, !tracks.coverage.mayHaveCut(in: trouble) else { return .unknown }
     if hasTwoWriters(during: trouble) || hasUntoldLeader(during: trouble) { return .unknown }
     guard !changes.isEmpty else { return isAlone(during: trouble) ? .excluded : .unknown }
-    guard observations.coversAllHeard(during: trouble) else { return .unknown }
+    guard silences.coversAllHeard(during: trouble) else { return .unknown }
     let verdicts = changes.flatMap(rivalries).map(verdict)
     return [.possible, .unknown].first(where: verdicts.contains) ?? .excluded
   }
 
   /// Whether a member without a term reads its own name in the lock, so that its takeover is in missing lines.
   private func hasUntoldLeader(during trouble: Window) -> Bool {
-    observations.occurrences.of(.agentLockOwner, in: trouble).contains { line in
+    log.occurrences.of(.agentLockOwner, in: trouble).contains { line in
       guard let member = line.member, let owner = line[.leader], owner == line[.name] else { return false }
-      return !observations.leadership.terms.upTo(line.at + Slack.report).contains { $0.member == member }
+      return !tracks.leadership.terms.upTo(line.at + Slack.report).contains { $0.member == member }
     }
   }
 
   /// Whether an overlap that began with an earlier incident's change of the leader lasts into this time.
   private func hasTwoWriters(during trouble: Window) -> Bool {
     let later = trouble.from + Slack.stamp
-    let writers = observations.directory.members.filter { member in
-      !observations.leadership.outsiders.contains(member)
-        && [trouble.from, later].allSatisfy { observations.serverState(of: member, at: $0).isWritable }
+    let writers = log.directory.members.filter { member in
+      !tracks.leadership.outsiders.contains(member)
+        && [trouble.from, later].allSatisfy { tracks.serverState(of: member, at: $0).isWritable }
     }
     return writers.count > 1
   }
 
   private func verdict(on change: LeadershipChange) -> DualPrimaryVerdict {
-    guard let old = observations.servers[change.oldPrimary], let new = observations.servers[change.newPrimary],
+    guard let old = tracks.servers[change.oldPrimary], let new = tracks.servers[change.newPrimary],
       old.hasServerLog, new.hasServerLog
     else { return .unknown }
     // The end of the promotion may be missing, so an old primary that ran on after the election rules nothing out.
     let mayLackPromotion =
-      observations.coverage.routine.withoutRounds.contains(change.newPrimary)
+      tracks.coverage.routine.withoutRounds.contains(change.newPrimary)
       || new.writableSpans.first(after: change.acquiredAt - Slack.stamp) == nil
     if mayLackPromotion, [.primary, .unknown].contains(old.state(at: change.acquiredAt + Slack.stamp)) {
       return .unknown
@@ -173,7 +173,7 @@ public struct DualPrimaryReader {
     guard let end = shownEnd(of: oldSpan, in: old) else { return .unknown }
     let isAgain = old.writableSpans.contains { $0.from > oldSpan.from && $0.window.overlaps(newSpan.window) }
     if isAgain { return .unknown }
-    if observations.smartShutdown(of: change.oldPrimary, lastingPast: newSpan.from) != nil { return .possible }
+    if changes.smartShutdown(of: change.oldPrimary, lastingPast: newSpan.from) != nil { return .possible }
     // In a planned change, the new leader takes the lock only after the old one has stopped.
     let isOrdered = change.isPlanned && end.at <= newSpan.from
     if isOrdered || end.latest <= (newSpan.began?.earliest ?? newSpan.from) { return .excluded }
@@ -184,19 +184,19 @@ public struct DualPrimaryReader {
 
   /// Whether a member has led although its server's last line before a takeover leaves it a standby.
   private func isPromotionMissing(of member: String, before takeover: Instant) -> Bool {
-    guard let span = observations.servers[member]?.spans.last(upTo: takeover),
+    guard let span = tracks.servers[member]?.spans.last(upTo: takeover),
       [.starting, .recovery, .promoting].contains(span.state)
     else { return false }
     let later = Window(from: span.from, to: takeover)
-    return observations.occurrences.contains(.timelineSelected, member: member, in: later)
-      || observations.agents[member]?.lastLead(in: later) != nil
+    return log.occurrences.contains(.timelineSelected, member: member, in: later)
+      || tracks.agents[member]?.lastLead(in: later) != nil
   }
 
   /// The last span in which the old primary accepted writes before the new one did, and the first one of the new
   /// primary.
   private func spans(of change: LeadershipChange) -> (old: ServerSpan, new: ServerSpan)? {
-    guard let new = observations.promotion(in: change),
-      let old = observations.servers[change.oldPrimary]?.writableSpans.last(where: { $0.from < new.from })
+    guard let new = changes.promotion(in: change),
+      let old = tracks.servers[change.oldPrimary]?.writableSpans.last(where: { $0.from < new.from })
     else { return nil }
     return (old, new)
   }
@@ -212,39 +212,39 @@ public struct DualPrimaryReader {
 
   /// Whether the logs of all members are present, and show that all but one never accepted writes.
   private func isAlone(during trouble: Window) -> Bool {
-    let members = observations.directory.members
+    let members = log.directory.members
     let standbys = members.filter { member in
       // A member that needed a rewind may have been a primary in lines that are missing.
-      guard let server = observations.servers[member],
-        !observations.occurrences.contains(.rewindSucceeded, member: member, in: Window(from: trouble.from, to: nil))
+      guard let server = tracks.servers[member],
+        !log.occurrences.contains(.rewindSucceeded, member: member, in: Window(from: trouble.from, to: nil))
       else { return false }
       return server.writableSpans.isEmpty && !server.spans.isEmpty
     }
-    let checks = observations.proxies.transitions.within(trouble).filter(\.by.event.confirmsRole)
-    if checks.contains(where: { check in standbys.contains { observations.proxies.isForWrites(check, to: $0) } }) {
+    let checks = tracks.proxies.transitions.within(trouble).filter(\.by.event.confirmsRole)
+    if checks.contains(where: { check in standbys.contains { tracks.proxies.isForWrites(check, to: $0) } }) {
       return false
     }
     // Without heartbeats, a member's promotion would show in too few lines to rely on.
-    let hasRounds = observations.isExcerpt || observations.coverage.routine.withoutRounds.isEmpty
-    return hasRounds && members.count > 1 && members.allSatisfy { observations.directory.source(of: $0) != nil }
-      && standbys.count >= members.count - 1 && standbys.allSatisfy { observations.covers($0, during: trouble) }
+    let hasRounds = silences.isExcerpt || tracks.coverage.routine.withoutRounds.isEmpty
+    return hasRounds && members.count > 1 && members.allSatisfy { log.directory.source(of: $0) != nil }
+      && standbys.count >= members.count - 1 && standbys.allSatisfy { silences.covers($0, during: trouble) }
   }
 
   /// A line that shows the old primary still running as primary after the new one had become writable.
   private func signOfLife(of old: String, after start: Instant, until end: Instant) -> Occurrence? {
     let window = Window(from: start + Slack.signal, to: end)
-    return observations.occurrences.list(ofMember: old).within(window).first { occurrence in
+    return log.occurrences.list(ofMember: old).within(window).first { occurrence in
       if [.serverShutdownRequested, .leaderDemoting].contains(occurrence.kind) { return true }
       // A round that had begun before may still end with a leader's heartbeat.
       if occurrence.kind == .agentHeartbeat {
         let isSecond =
-          observations.agents[old]?.lastLead(in: Window(from: start, to: occurrence.at - Slack.tick)) != nil
-        return occurrence.statedRole == .leader && (isSecond || occurrence.at > start + observations.timing.lateRound)
+          tracks.agents[old]?.lastLead(in: Window(from: start, to: occurrence.at - Slack.tick)) != nil
+        return occurrence.statedRole == .leader && (isSecond || occurrence.at > start + tracks.timing.lateRound)
       }
       // The end of a demotion shows a primary only if no line shows its beginning.
       if occurrence.kind == .leaderDemoted {
-        let before = Window(from: start - observations.timing.longestFailover, to: occurrence.at)
-        return !observations.occurrences.contains(.leaderDemoting, member: old, in: before)
+        let before = Window(from: start - tracks.timing.longestFailover, to: occurrence.at)
+        return !log.occurrences.contains(.leaderDemoting, member: old, in: before)
       }
       if occurrence.kind == .leaderAcquired, occurrence.reason == .alreadyPrimary { return true }
       return occurrence.role == .server && occurrence.hasOwnTime && occurrence.earliest > start && occurrence.at < end

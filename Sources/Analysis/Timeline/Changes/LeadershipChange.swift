@@ -31,21 +31,21 @@ extension LeadershipChange: Timed {
   public var at: Instant { acquiredAt }
 }
 
-extension Observations {
+extension Changes {
   /// The time from which the new leader accepted writes; nil if its log lacks that promotion.
   ///
   /// A container that was created anew has lost its earlier lines, and its next promotion belongs to a later term.
   package func promotion(in change: LeadershipChange) -> ServerSpan? {
     guard !isBeforeLog(of: change.newPrimary, change.acquiredAt) else { return nil }
-    let nextTerm = leadership.terms.after(change.acquiredAt).first { $0.member != change.newPrimary }
+    let nextTerm = tracks.leadership.terms.after(change.acquiredAt).first { $0.member != change.newPrimary }
     let later = Window(from: change.acquiredAt - Slack.stamp, to: nil)
-    let span = servers[change.newPrimary]?.writableSpans.within(later).first
-    return span.flatMap { span in nextTerm.map { span.from > $0.from + timing.ttl } == true ? nil : span }
+    let span = tracks.servers[change.newPrimary]?.writableSpans.within(later).first
+    return span.flatMap { span in nextTerm.map { span.from > $0.from + tracks.timing.ttl } == true ? nil : span }
   }
 
   /// Whether the log of a member begins only after an instant.
   func isBeforeLog(of member: String, _ instant: Instant) -> Bool {
-    lateStart(of: member).map { $0 > instant + Slack.report } ?? false
+    silences.lateStart(of: member).map { $0 > instant + Slack.report } ?? false
   }
 }
 
@@ -56,7 +56,7 @@ extension DisturbanceFinder {
     return terms.adjacentPairs().compactMap { old, new in
       guard old.member != new.member, new.beginning != .bootstrap else { return nil }
       // All members of a stack start as standbys, so that its first leader is promoted, too.
-      if Unnamed.name(old.member) == nil, observations.startup?.contains(new.from) == true { return nil }
+      if Unnamed.name(old.member) == nil, tracks.startup?.contains(new.from) == true { return nil }
       return change(from: old, to: new)
     }
   }
@@ -64,8 +64,8 @@ extension DisturbanceFinder {
   private func change(from old: LeaderTerm, to new: LeaderTerm) -> LeadershipChange {
     // If the old leader was only found and nobody saw the change, the loss may be long ago.
     let reach =
-      new.beginning == .implied && old.beginning == .found ? Horizon.unseenChange : observations.timing.longestFailover
-    let loss = PrimaryLoss(of: old.member, before: new.from, after: old.from, observations: observations, reach: reach)
+      new.beginning == .implied && old.beginning == .found ? Horizon.unseenChange : tracks.timing.longestFailover
+    let loss = PrimaryLoss(of: old.member, before: new.from, after: old.from, changes: conditions.changes, reach: reach)
     let isUndated = loss.evidence.allSatisfy { $0.at >= new.from - Slack.step }
     if new.beginning == .implied, isUndated, let outage = outage(ending: old, before: new.from),
       let end = outage.firstGood?.at
@@ -86,7 +86,7 @@ extension DisturbanceFinder {
     }
     let first =
       request
-      ?? new.lostStream.flatMap { $0.at < loss.at && $0.at > new.from - observations.timing.longestFailover ? $0 : nil }
+      ?? new.lostStream.flatMap { $0.at < loss.at && $0.at > new.from - tracks.timing.longestFailover ? $0 : nil }
     return LeadershipChange(
       oldPrimary: old.member,
       newPrimary: new.member,
@@ -103,9 +103,9 @@ extension DisturbanceFinder {
   ///
   /// It must have begun during the old leader's term, and lasted beyond that leader's last heartbeat.
   private func outage(ending term: LeaderTerm, before end: Instant) -> ClientOutage? {
-    let beats = observations.agents[term.member]?.heartbeats.within(Window(from: term.from, to: end))
+    let beats = tracks.agents[term.member]?.heartbeats.within(Window(from: term.from, to: end))
     let since = beats?.last { $0.statedRole == .leader }?.at ?? term.from
-    return observations.clients.outages.of(.write, overlapping: Window(from: since, to: end)).last { outage in
+    return tracks.clients.outages.of(.write, overlapping: Window(from: since, to: end)).last { outage in
       !outage.failures.isEmpty && outage.window.from >= term.from && outage.firstGood.map { $0.at <= end } ?? false
     }
   }
@@ -113,22 +113,22 @@ extension DisturbanceFinder {
   /// Whether the leader was lost before the request, which then ended an outage and did not cause it.
   private func wasLost(_ member: String, _ loss: PrimaryLoss, before request: Occurrence) -> Bool {
     guard !loss.evidence.isEmpty, loss.at < request.at - Slack.report else { return false }
-    let after = observations.agents[member]?.signs.first(after: loss.at + Slack.stamp)
+    let after = tracks.agents[member]?.signs.first(after: loss.at + Slack.stamp)
     return after.map { $0.at <= request.at } != true
   }
 
   /// Whether the leader's agent had missed a round before the request, and did not answer it, while others went on.
   private func wasSilent(_ member: String, before request: Occurrence, until takeover: Instant) -> Bool {
-    guard let agent = observations.agents[member], agent.isRegular,
+    guard let agent = tracks.agents[member], agent.isRegular,
       let last = agent.signs.last(upTo: takeover + Slack.report), last.kind == .agentHeartbeat
     else { return false }
     return request.at.seconds(since: last.at) > agent.pace.overdue
-      && observations.coverage.silence(after: last) > agent.pace.overdue
+      && tracks.coverage.silence(after: last) > agent.pace.overdue
   }
 
   /// A change is planned if there was a request, or the old leader stepped down for one, shortly before the lock moved.
   private func plannedRequest(from old: LeaderTerm, to new: LeaderTerm) -> Occurrence? {
-    let start = max(old.from, new.from - observations.timing.handover)
+    let start = max(old.from, new.from - tracks.timing.handover)
     let window = Window(from: start, to: new.from + Slack.peer)
     let requests = occurrences.of(.operatorRequested, .operatorCommand, in: window).filter {
       [.switchover, .failover].contains($0.action)
@@ -138,7 +138,7 @@ extension DisturbanceFinder {
       + occurrences.of(.candidateRefused, in: window).filter { $0.reason == .waiting && $0[.member] != nil }
       + occurrences.of(.leaderDemoting, .leaderDemoted, .leaderReleased, in: window).filter { $0.reason == .request }
     // A step after which the server accepted writes anew belongs to an earlier request.
-    let since = observations.servers[old.member]?.writableSpans.last(upTo: new.from)?.from ?? start
+    let since = tracks.servers[old.member]?.writableSpans.last(upTo: new.from)?.from ?? start
     if let step = steps.filter({ $0.at >= since }).min(by: { $0.index < $1.index }) {
       // A scheduled request causes no trouble until the leader carries it out.
       let request = requests.last { $0.index <= step.index }

@@ -19,11 +19,11 @@ public enum LockRelease {
   case unknown
 }
 
-extension Observations {
+extension Changes {
 
   public func lockRelease(in change: LeadershipChange, freeAt free: Instant) -> LockRelease {
     let span = Window(from: change.faultAt - Slack.stamp, to: free)
-    let released = occurrences.first(.leaderReleased, member: change.oldPrimary, in: span)
+    let released = log.occurrences.first(.leaderReleased, member: change.oldPrimary, in: span)
     if let released, [.crash, .startFailed, .notRunning].contains(released.reason) { return .givenUp }
     if change.isPlanned || released != nil || hasStopped(change.oldPrimary, in: span) { return .stopped }
     return expiry(of: change, freeAt: free).map(LockRelease.expired) ?? .unknown
@@ -32,8 +32,8 @@ extension Observations {
   /// Whether the server shut down cleanly right before the lock was free: Patroni 2.1 and later log nothing else.
   private func hasStopped(_ member: String, in span: Window) -> Bool {
     guard let free = span.to else { return false }
-    let stop = occurrences.last(.serverShutDown, member: member, in: span)
-    let isOrdered = occurrences.of(.serverShutdownRequested, member: member, in: span).contains {
+    let stop = log.occurrences.last(.serverShutDown, member: member, in: span)
+    let isOrdered = log.occurrences.of(.serverShutdownRequested, member: member, in: span).contains {
       $0.mode != .immediate
     }
     return isOrdered && stop.map { free.seconds(since: $0.at) <= Slack.peer } ?? false
@@ -41,29 +41,31 @@ extension Observations {
 
   private func expiry(of change: LeadershipChange, freeAt free: Instant) -> LockExpiry? {
     // Patroni renews the lock at the beginning of each loop.
-    let beats = agents[change.oldPrimary]?.heartbeats.upTo(min(change.acquiredAt, change.faultAt + Slack.burst))
+    let beats = tracks.agents[change.oldPrimary]?.heartbeats.upTo(min(change.acquiredAt, change.faultAt + Slack.burst))
     guard let renewed = beats?.last(where: { $0.statedRole == .leader })?.at,
       free.seconds(since: renewed) >= PatroniDefaults.shortestLock
     else { return nil }
-    let pace = timing.pace(of: change.oldPrimary)
+    let pace = tracks.timing.pace(of: change.oldPrimary)
     // The last renewal is not known if the last heartbeat is older than a loop, as `deduplicate_heartbeat_logs` omits
     // equal ones, or if etcd elected a new leader, which restarts all leases.
     let span = Window(from: renewed, to: free)
     guard change.faultAt.seconds(since: renewed) <= pace.silence,
-      !occurrences.contains(.dcsLeaderElected, in: span)
+      !log.occurrences.contains(.dcsLeaderElected, in: span)
     else { return nil }
     // Only the successor's own rounds show that it was waiting for the lock all that time.
     let successor = change.newPrimary
-    let isWatched = agents[successor]?.logsRounds == true && covers(successor, during: span)
-    guard isWatched || !isHeard(successor) || free <= renewed + timing.ttl + timing.lateRound else { return nil }
+    let isWatched = tracks.agents[successor]?.logsRounds == true && silences.covers(successor, during: span)
+    guard isWatched || !log.isHeard(successor) || free <= renewed + tracks.timing.ttl + tracks.timing.lateRound else {
+      return nil
+    }
     // A successor that stood still may have found the lock free long after it had expired.
-    if !directory.isMixed(change.newPrimary),
-      let pause = agents[change.newPrimary]?.silence(reaching: free - pace.round - Slack.peer),
-      pause.seconds ?? 0 > timing.ttl + pace.round
+    if !log.directory.isMixed(change.newPrimary),
+      let pause = tracks.agents[change.newPrimary]?.silence(reaching: free - pace.round - Slack.peer),
+      pause.seconds ?? 0 > tracks.timing.ttl + pace.round
     {
       return nil
     }
-    let sign = occurrences.of(.candidatePeerUnreachable, in: Window(from: free, to: free)).first
+    let sign = log.occurrences.of(.candidatePeerUnreachable, in: Window(from: free, to: free)).first
     // A lost member lets Patroni's request time out after two seconds; one that refuses the connection costs no time.
     let asked = sign.map { [.timeout, .dns, .noRoute].contains($0.reason) } == true ? PatroniDefaults.peerTimeout : 0
     return LockExpiry(
@@ -77,18 +79,17 @@ extension Observations {
   /// When the lock of `old` was first seen free; nil if no line shows a race for it.
   public func lockFreed(from old: String?, after fault: Instant, before elected: Instant) -> Instant? {
     let window = Window(from: fault, to: elected)
-    if let released = occurrences.first(.leaderReleased, in: window) { return released.at }
+    if let released = log.occurrences.first(.leaderReleased, in: window) { return released.at }
     let bids: [EventKind] = [
       .candidatePeerUnreachable, .candidatePeerAnswered, .candidateRefused, .candidatePeerRefused,
     ]
-    let race = occurrences.of(bids, in: window).filter { $0.member != old }
+    let race = log.occurrences.of(bids, in: window).filter { $0.member != old }
     // Members that may not be promoted try again in every round, for as long as nobody holds the lock.
-    let held = occurrences.of(.agentLockOwner, .agentHeartbeat, in: window).last { $0[.leader] == old }?.at
+    let held = log.occurrences.of(.agentLockOwner, .agentHeartbeat, in: window).last { $0[.leader] == old }?.at
     let first = race.reversed().reduce(elected) { first, line in
-      let isRecent = elected.seconds(since: line.at) < timing.ttl
-      return isRecent || first.seconds(since: line.at) < timing.ttl && line.at > held ?? fault ? line.at : first
+      let isRecent = elected.seconds(since: line.at) < tracks.timing.ttl
+      return isRecent || first.seconds(since: line.at) < tracks.timing.ttl && line.at > held ?? fault ? line.at : first
     }
     return first < elected || race.last?.at == elected ? first : nil
   }
-
 }

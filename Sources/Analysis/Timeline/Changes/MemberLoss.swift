@@ -1,9 +1,9 @@
 public import Model
 
 /// What happened on a member's node when it was lost.
-public struct MemberLoss {
+public struct MemberLoss: ReadsChanges {
   public let member: String
-  private let observations: Observations
+  let changes: Changes
   /// The change in which another member replaced it.
   public let change: LeadershipChange?
   /// The end of the member's container, or of a systemd unit that runs its server.
@@ -57,7 +57,7 @@ public struct MemberLoss {
 
   /// Whether the log comes from a host's journal or was fetched from a host, and so not from a container.
   public var isHost: Bool {
-    let origin = observations.directory.source(of: member).flatMap { observations.sources[$0]?.origin }
+    let origin = log.directory.source(of: member).flatMap { log.sources[$0]?.origin }
     return framing?.isOfHost == true || framing == .plain && origin?.isOfHost == true
   }
 
@@ -68,22 +68,22 @@ public struct MemberLoss {
     until end: Instant?,
     change: LeadershipChange?,
     among disturbances: [Disturbance],
-    _ observations: Observations
+    _ changes: Changes
   ) {
-    (self.member, self.change, self.observations) = (member, change, observations)
-    let (fault, loss) = (outage.from, outage.to ?? outage.from + observations.timing.ttl)
+    (self.member, self.change, self.changes) = (member, change, changes)
+    let (fault, loss) = (outage.from, outage.to ?? outage.from + changes.tracks.timing.ttl)
     // What hits a server that is already back as a standby has not taken its writes away.
-    let demoted = observations.servers[member]?.spans.within(Window(from: fault, to: loss)).first {
+    let demoted = changes.tracks.servers[member]?.spans.within(Window(from: fault, to: loss)).first {
       $0.state == .recovery
     }
     var around = Window(from: fault - Slack.report, to: max(demoted?.from ?? loss, fault + RuntimeTime.stopGrace))
     var wider = around.widened(bySeconds: Slack.report)
     // Nor has what hits a primary that has worked again.
-    if change == nil, let back = outage.to, let round = observations.agents[member]?.firstRound(after: back) {
+    if change == nil, let back = outage.to, let round = changes.tracks.agents[member]?.firstRound(after: back) {
       around.to = around.to.map { min($0, round.at) }
       wider.to = wider.to.map { min($0, round.at) }
     }
-    let occurrences = observations.occurrences
+    let occurrences = changes.log.occurrences
     func states(in window: Window) -> [Occurrence] { occurrences.of(.runtimeStateChanged, member: member, in: window) }
     removal = states(in: Window(from: fault - ServerTime.shutdown, to: around.to)).last { $0.reason != nil }
     let exits = occurrences.of(.runtimeExited, member: member, in: wider)
@@ -97,16 +97,16 @@ public struct MemberLoss {
       $0.member != member && $0[.member] ?? member == member && [.timeout, .noRoute, .dns].contains($0.reason)
         && !$0.shows(.hostAnswered)
     }
-    unreachable = misses.first { !observations.shows(.peerTimeout, $0) } ?? misses.first
-    silence = observations.silence(ofPrimary: member, around: change?.acquiredAt ?? outage.to ?? observations.lastAt)
+    unreachable = misses.first { !changes.tracks.shows(.peerTimeout, $0) } ?? misses.first
+    silence = changes.silences.silence(ofPrimary: member, around: change?.acquiredAt ?? outage.to ?? changes.log.lastAt)
     let foundDown = occurrences.first(.agentServerDown, member: member, in: around)
     serverFoundDown = foundDown
     let record = foundDown.flatMap { found in
       occurrences.of(.serverWasShutDown, .serverWasInterrupted, member: member).after(index: found.index).first
     }
     wasShutDown = record?.kind == .serverWasShutDown
-    let activity = observations.agents[member].map {
-      LogActivity(agent: $0, fault: fault, loss: loss, logEnd: observations.lastAt)
+    let activity = changes.tracks.agents[member].map {
+      LogActivity(agent: $0, fault: fault, loss: loss, logEnd: changes.log.lastAt)
     }
     wasAgentAtWork = activity?.isUnbroken(upTo: fault) == true
     // An agent that its unit restarts within seconds seems never to have stopped.
@@ -114,7 +114,7 @@ public struct MemberLoss {
       line.isOfAgentUnit && line.state == .stopped && line.index < foundDown?.index ?? .max
     }
     agentOutlivedServer = !isRestarted && foundDown.flatMap { activity?.isUnbroken(upTo: $0.at) } == true
-    let next = change.flatMap { observations.agents[member]?.signs.after($0.acquiredAt).prefix(6).map(\.kind) } ?? []
+    let next = change.flatMap { changes.tracks.agents[member]?.signs.after($0.acquiredAt).prefix(6).map(\.kind) } ?? []
     outlivedChange = !next.contains(.agentStarted) && next.contains { [.leaderDemoting, .leaderDemoted].contains($0) }
     let later = Window(from: fault, to: end)
     uncleanStart = occurrences.of(.serverWasInterrupted, .serverCrashRecovery, member: member, in: later).first
@@ -139,22 +139,22 @@ public struct MemberLoss {
     // A boot does not explain a fault that the agent has outlived.
     boot = states(in: later).first { line in
       line.isBoot
-        && observations.agents[member]?.signs.upTo(line.at).last { $0.index < line.index }?.at ?? fault <= fault
+        && changes.tracks.agents[member]?.signs.upTo(line.at).last { $0.index < line.index }?.at ?? fault <= fault
           + Slack.report
     }
-    framing = observations.directory.source(of: member).flatMap { observations.sources[$0]?.framing }
+    framing = changes.log.directory.source(of: member).flatMap { changes.log.sources[$0]?.framing }
     restartLines = occurrences.of(.agentStarted, .serverStarting, .serverWasInterrupted, member: member, in: later)
     // A member that is back within a few heartbeats seems never to have stopped, unless its container's end says
     // otherwise.
     isAlive = activity?.goesOn == true && !isRestarted && (exit == nil || exit?.reason == .unit)
-    let last = (activity?.endsAt ?? (outage.to == nil ? observations.lastSignOfMissed(member) : nil)).flatMap {
+    let last = (activity?.endsAt ?? (outage.to == nil ? changes.lastSignOfMissed(member) : nil)).flatMap {
       occurrences.list(ofMember: member).last(upTo: $0)
     }
     // A silence that follows the member's own report of its trouble is not the cause of that trouble.
     let onset = disturbances.first?.evidence.first
     let reports: [EventKind] = [.cloneFailed, .agentServerDown, .agentServerUnresponsive]
     let isReported = onset.map { $0.member == member && reports.contains($0.kind) } ?? false
-    lastLine = last.flatMap { !isReported && observations.isEnd(of: member, after: $0, disturbances) ? $0 : nil }
+    lastLine = last.flatMap { !isReported && changes.isEnd(of: member, after: $0, disturbances) ? $0 : nil }
   }
 }
 
@@ -163,13 +163,13 @@ extension Origin {
   package var isOfHost: Bool { self[.host] != nil && self[.pod] ?? self[.service] ?? self[.container] == nil }
 }
 
-extension Observations {
+extension Changes {
   /// Once everybody misses the leader's server, one round that its agent leaves out is a silence.
   fileprivate func lastSignOfMissed(_ member: String) -> Instant? {
-    guard missedLeader == member, let agent = agents[member], agent.isRegular, let last = agent.signs.last else {
+    guard missedLeader == member, let agent = tracks.agents[member], agent.isRegular, let last = agent.signs.last else {
       return nil
     }
-    return lastAt.seconds(since: last.at) > agent.pace.round + Slack.step && last.kind == .agentHeartbeat
+    return log.lastAt.seconds(since: last.at) > agent.pace.round + Slack.step && last.kind == .agentHeartbeat
       ? last.at : nil
   }
 
@@ -177,8 +177,8 @@ extension Observations {
   ///
   /// The end of a file does not, as the next file may be missing, unless others soon miss the member.
   fileprivate func isEnd(of member: String, after line: Occurrence, _ disturbances: [Disturbance]) -> Bool {
-    let isLast = agents[member]?.signs.first(after: line.at + Slack.stamp) == nil
-    guard isLast, coverage.silence(after: line) < Slack.stamp else { return true }
+    let isLast = tracks.agents[member]?.signs.first(after: line.at + Slack.stamp) == nil
+    guard isLast, tracks.coverage.silence(after: line) < Slack.stamp else { return true }
     let soon = Window(from: line.at - Slack.report, to: line.at + ServerTime.lossNoticed)
     return disturbances.flatMap(\.evidence).contains { $0.source != line.source && soon.contains($0.at) }
   }

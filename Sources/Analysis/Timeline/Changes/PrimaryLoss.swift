@@ -15,23 +15,24 @@ struct PrimaryLoss {
   ]
 
   /// Searches the last `reach` seconds if no line shows the primary working.
-  init(of member: String, before end: Instant, after start: Instant, observations: Observations, reach: Double? = nil) {
-    let reach = reach ?? observations.timing.longestFailover
-    let agent = observations.agents[member]
-    let renewed = observations.lastRenewal(by: member, upTo: end) ?? start
+  init(of member: String, before end: Instant, after start: Instant, changes: Changes, reach: Double? = nil) {
+    let (log, tracks) = (changes.log, changes.tracks)
+    let reach = reach ?? tracks.timing.longestFailover
+    let agent = tracks.agents[member]
+    let renewed = tracks.lastRenewal(by: member, upTo: end) ?? start
     // If the lock was renewed long after the agent's last line, only its log has ended there.
-    let isLogCut = agent?.signs.last.map { renewed.seconds(since: $0.at) > observations.timing.failover } ?? false
+    let isLogCut = agent?.signs.last.map { renewed.seconds(since: $0.at) > tracks.timing.failover } ?? false
     let healthy =
       isLogCut ? nil : agent?.heartbeats.within(Window(from: start, to: end)).last { $0.statedRole == .leader }
-    let panic = healthy.flatMap { observations.unnoticedPanic(of: member, before: $0) }
+    let panic = healthy.flatMap { changes.unnoticedPanic(of: member, before: $0) }
     let earliest = max(start, panic?.at ?? healthy?.at ?? end - reach)
     let window = Window(from: earliest, to: end)
-    var signs = observations.signsOfLoss(of: member, in: window)
-    if healthy == nil { signs = observations.sinceLastWork(signs, of: member, in: window) }
+    var signs = changes.signsOfLoss(of: member, in: window)
+    if healthy == nil { signs = changes.sinceLastWork(signs, of: member, in: window) }
     // A proxy logs an attempt when it gives up, so that it may have begun before the log did.
-    let attempts = start > observations.firstAt ? window : Window(from: end - reach, to: end)
+    let attempts = start > log.firstAt ? window : Window(from: end - reach, to: end)
     if healthy == nil, signs.allSatisfy({ $0.kind == .candidatePeerUnreachable }),
-      let attempt = observations.failedAttempt(to: member, in: attempts),
+      let attempt = changes.failedAttempt(to: member, in: attempts),
       attempt.began < signs.first?.at ?? end + Slack.stamp
     {
       (at, evidence) = (attempt.began, [attempt.by] + signs.prefix(5))
@@ -40,16 +41,16 @@ struct PrimaryLoss {
     evidence = Array(signs.prefix(6))
     /// Its last sign of work; if commits outlast the round, only the agent has failed, after its heartbeat.
     func silence(after beat: Occurrence) -> Instant {
-      let round = Window(from: beat.at, to: min(end, beat.at + observations.timing.pace(of: member).round + Slack.step))
-      let commit = observations.lastCommit(of: member, replacedAt: end).flatMap { round.contains($0.at) ? $0.at : nil }
+      let round = Window(from: beat.at, to: min(end, beat.at + tracks.timing.pace(of: member).round + Slack.step))
+      let commit = tracks.lastCommit(of: member, replacedAt: end).flatMap { round.contains($0.at) ? $0.at : nil }
       return max(commit ?? beat.at, renewed)
     }
     switch (signs.first, agent?.isRegular == true ? healthy : nil) {
     // An agent that gives up the lead or a server that crashes was at work until then, and a leader whose lock was
     // renewed long after its last line has only lost its log.
     case (let sign?, let healthy?)
-    where sign.at.seconds(since: healthy.at) > observations.timing.pace(of: member).overdue
-      && renewed.seconds(since: healthy.at) <= observations.timing.failover
+    where sign.at.seconds(since: healthy.at) > tracks.timing.pace(of: member).overdue
+      && renewed.seconds(since: healthy.at) <= tracks.timing.failover
       && !(sign.member == member
         && (Self.steps.contains(sign.kind) || sign.isPanic || sign.kind == .serverBackendCrashed)):
       at = min(sign.at, silence(after: healthy))
@@ -60,7 +61,7 @@ struct PrimaryLoss {
     case (let sign, nil):
       // Standbys ask each other for their positions only when the lock is free already.
       let race = Window(from: max(earliest, end - Self.longestRace), to: end)
-      let asked = observations.occurrences.of(.candidatePeerAnswered, .candidatePeerUnreachable, in: race)
+      let asked = log.occurrences.of(.candidatePeerAnswered, .candidatePeerUnreachable, in: race)
       at = min(sign?.at ?? end, asked.first { $0.member != member }?.at ?? end)
     }
   }
@@ -70,33 +71,34 @@ extension Occurrence {
   fileprivate var isPanic: Bool { role == .server && event.level == .panic }
 }
 
-extension Observations {
+extension Changes {
   /// The last leader, if everybody misses it at the end of the log.
-  package var missedLeader: String? { leadership.terms.last.flatMap { isMissedByAll($0) ? $0.member : nil } }
+  package var missedLeader: String? { tracks.leadership.terms.last.flatMap { isMissedByAll($0) ? $0.member : nil } }
 
   /// Whether a standby has missed a leader since it was last seen, and so has the proxy, a client or another standby.
   func isMissedByAll(_ term: LeaderTerm) -> Bool {
-    guard let last = agents[term.member]?.signs.last else { return false }
-    let seen = max(last.at, lastSeen(term.member) ?? last.at)
+    guard let last = tracks.agents[term.member]?.signs.last else { return false }
+    let seen = max(last.at, tracks.lastSeen(term.member) ?? last.at)
     // Standbys that are cut off run into timeouts, and those of a new leader may still ask the old one.
-    let since = max(seen, clients.writesSucceeded.last?.at ?? seen, term.from + timing.lateRound)
-    let attempts = episode(.unreachableUpstream, in: Window(from: since, to: nil))
+    let since = max(seen, tracks.clients.writesSucceeded.last?.at ?? seen, term.from + tracks.timing.lateRound)
+    let attempts = tracks.episode(.unreachableUpstream, in: Window(from: since, to: nil))
     let refused = attempts?.because(.refused, .other, .dns, .noRoute)?.members ?? []
-    let isClientFailing = clients.writesFailed.last.map { $0.at > since } == true || overdueClient != nil
+    let isClientFailing =
+      tracks.clients.writesFailed.last.map { $0.at > since } == true || silences.overdueClient != nil
     let hasLostStreams =
       (refused.count > 1 || isClientFailing)
       && refused.contains {
-        occurrences.contains(.replicationBroken, member: $0, in: Window(from: seen, to: nil))
+        log.occurrences.contains(.replicationBroken, member: $0, in: Window(from: seen, to: nil))
       }
-    guard hasLostStreams || proxies.withoutServer.last.map({ $0.window.to == nil }) == true else { return false }
-    return PrimaryLoss(of: term.member, before: lastAt, after: term.from, observations: self).evidence.contains {
+    guard hasLostStreams || tracks.proxies.withoutServer.last.map({ $0.window.to == nil }) == true else { return false }
+    return PrimaryLoss(of: term.member, before: log.lastAt, after: term.from, changes: self).evidence.contains {
       $0.kind == .replicationConnectFailed && $0.at > seen
     }
   }
 
   /// A PANIC just before a heartbeat, which goes out as usual while the process still writes its core file.
   fileprivate func unnoticedPanic(of member: String, before beat: Occurrence) -> Occurrence? {
-    let recent = occurrences.list(ofMember: member).within(Window(from: beat.at - ServerTime.coreDump, to: beat.at))
+    let recent = log.occurrences.list(ofMember: member).within(Window(from: beat.at - ServerTime.coreDump, to: beat.at))
     return recent.last { $0.isPanic || $0.kind == .serverReady }.flatMap { $0.isPanic ? $0 : nil }
   }
 
@@ -104,10 +106,12 @@ extension Observations {
   /// all was quiet.
   fileprivate func sinceLastWork(_ signs: [Occurrence], of member: String, in window: Window) -> [Occurrence] {
     let work =
-      occurrences.of(.serverReady, member: member, in: window)
-      + occurrences.of(.replicationStreaming, in: window).filter { $0.member != member && !$0.isSaidByUpstream }
-      + proxies.transitions.within(window).filter { $0.isUp && proxies.isForWrites($0, to: member) }.map(\.by)
-    let lasting = (work + clients.writesSucceeded.within(window)).filter { line in
+      log.occurrences.of(.serverReady, member: member, in: window)
+      + log.occurrences.of(.replicationStreaming, in: window).filter { $0.member != member && !$0.isSaidByUpstream }
+      + tracks.proxies.transitions.within(window).filter { $0.isUp && tracks.proxies.isForWrites($0, to: member) }.map(
+        \.by
+      )
+    let lasting = (work + tracks.clients.writesSucceeded.within(window)).filter { line in
       signs.after(index: line.index).first.map { $0.at.seconds(since: line.at) >= Horizon.calm } ?? false
     }
     return lasting.map(\.index).max().map { Array(signs.after(index: $0)) } ?? signs
@@ -115,14 +119,14 @@ extension Observations {
 
   /// The first connection that a proxy began to open to the member in the window, and that the member never accepted.
   fileprivate func failedAttempt(to member: String, in window: Window) -> (began: Instant, by: Occurrence)? {
-    let sessions = occurrences.of(
+    let sessions = log.occurrences.of(
       .proxySessionEnded,
       in: Window(from: window.from, to: window.to.map { $0 + ProxyTime.connectAttempts })
     )
     let attempts = sessions.compactMap { line -> (began: Instant, by: Occurrence)? in
       guard ["SC", "sC"].contains(line[.termination] ?? ""), let milliseconds = line.integer(.durationMilliseconds),
         0...ProxyTime.connectAttempts ~= Double(milliseconds) / 1000,
-        line[.server].flatMap(directory.canonical) == member
+        line[.server].flatMap(log.directory.canonical) == member
       else { return nil }
       return (line.latest.advanced(bySeconds: -Double(milliseconds) / 1000), line)
     }
@@ -134,14 +138,14 @@ extension Observations {
     guard occurrence.kind == .replicationTerminated else { return false }
     let window = Window(from: occurrence.at, to: occurrence.at).widened(bySeconds: Slack.stamp)
     // A working upstream sends its new timeline at once.
-    let resumed = occurrences.of(.replicationStreaming, member: occurrence.member, in: window)
-    return occurrences.contains(.timelineDiverged, member: occurrence.member, in: window)
+    let resumed = log.occurrences.of(.replicationStreaming, member: occurrence.member, in: window)
+    return log.occurrences.contains(.timelineDiverged, member: occurrence.member, in: window)
       || resumed.contains { $0.index > occurrence.index }
   }
 
   /// Whether a killed agent was started again at once, and then kept its lock for longer than a failover takes.
   private func isOutlastedKill(_ line: Occurrence, lossAt loss: Instant) -> Bool {
-    line.isAgentKilled && loss > line.at + timing.failover && isRestarted(after: line)
+    line.isAgentKilled && loss > line.at + tracks.timing.failover && tracks.isRestarted(after: line)
   }
 
   /// All lines that show that the member was lost or in trouble, in time order.
@@ -151,21 +155,21 @@ extension Observations {
       .agentServerUnresponsive, .agentStopping, .runtimeExited, .faultDiskFull, .faultDataLost,
     ]
     let kinds = PrimaryLoss.steps + failures
-    let own = occurrences.list(ofMember: member).within(window).filter { line in
-      (kinds.contains(line.kind) || line.isPanic) && !isOutlastedKill(line, lossAt: window.to ?? lastAt)
+    let own = log.occurrences.list(ofMember: member).within(window).filter { line in
+      (kinds.contains(line.kind) || line.isPanic) && !isOutlastedKill(line, lossAt: window.to ?? log.lastAt)
     }
-    let containers = occurrences.of(.runtimeStateChanged, member: member, in: window).filter {
+    let containers = log.occurrences.of(.runtimeStateChanged, member: member, in: window).filter {
       [.stopping, .stopped, .killing, .killed, .oom, .paused, .disconnected].contains($0.state)
-        || $0.isBoot && $0.event.outer != nil && agents[member]?.isInterrupted(by: $0) == true
+        || $0.isBoot && $0.event.outer != nil && tracks.agents[member]?.isInterrupted(by: $0) == true
     }
-    let streams = occurrences.of(.replicationStreaming, in: window).filter { !$0.isSaidByUpstream }
-    let rejections = occurrences.of(.replicationConnectFailed, in: window).filter { $0.reason == .authentication }
+    let streams = log.occurrences.of(.replicationStreaming, in: window).filter { !$0.isSaidByUpstream }
+    let rejections = log.occurrences.of(.replicationConnectFailed, in: window).filter { $0.reason == .authentication }
     let lastAnswer = Dictionary((streams + rejections).map { ($0.member, $0.index) }, uniquingKeysWith: max)
     let firstBreak = Dictionary(
-      occurrences.of(.replicationBroken, in: window).map { ($0.member, $0.index) },
+      log.occurrences.of(.replicationBroken, in: window).map { ($0.member, $0.index) },
       uniquingKeysWith: min
     )
-    let others = occurrences.of(
+    let others = log.occurrences.of(
       [.replicationBroken, .replicationTerminated, .replicationConnectFailed, .candidatePeerUnreachable],
       in: window
     ).filter { occurrence in
@@ -177,17 +181,19 @@ extension Observations {
       let isRetry =
         occurrence.kind == .replicationConnectFailed && firstBreak[occurrence.member] ?? .max < occurrence.index
       let named = about.flatMap {
-        directory.canonical($0) ?? (isRetry || ["127.0.0.1", "::1", "localhost"].contains($0) ? nil : $0)
+        log.directory.canonical($0) ?? (isRetry || ["127.0.0.1", "::1", "localhost"].contains($0) ? nil : $0)
       }
       return named ?? member == member
     }
-    let routing = proxies.transitions.within(window).filter { !$0.isUp && proxies.isForWrites($0, to: member) }
-    let pool = poolers.serverClosed.within(window).filter { [.crashed, .connectFailed].contains($0.reason) }
-    let standing = occurrences.of(.candidateRefused, in: window).filter {
+    let routing = tracks.proxies.transitions.within(window).filter {
+      !$0.isUp && tracks.proxies.isForWrites($0, to: member)
+    }
+    let pool = tracks.poolers.serverClosed.within(window).filter { [.crashed, .connectFailed].contains($0.reason) }
+    let standing = log.occurrences.of(.candidateRefused, in: window).filter {
       $0.member != member && [.notHealthiest, .lag, .timeline].contains($0.reason)
     }
     // In a paused cluster, members only say that nobody leads.
-    let leaderless = occurrences.of(.agentHeartbeat, in: window).filter {
+    let leaderless = log.occurrences.of(.agentHeartbeat, in: window).filter {
       $0.member != member && $0.statedRole == .leaderless
     }
     return (own + containers + others + routing.map(\.by) + pool + standing + leaderless).sorted { $0.index < $1.index }

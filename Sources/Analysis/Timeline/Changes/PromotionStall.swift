@@ -7,11 +7,11 @@ public struct PromotionStall {
   public let seconds: Double
   public let evidence: [Occurrence?]
 
-  public init?(of member: String, from elected: Instant, to writable: Instant, _ observations: Observations) {
+  public init?(of member: String, from elected: Instant, to writable: Instant, _ tracks: ClusterTracks) {
     let normal = ServerTime.promotion
     guard writable.seconds(since: elected) > normal else { return nil }
     let span = Window(from: elected, to: writable)
-    let occurrences = observations.occurrences
+    let occurrences = tracks.log.occurrences
     let failures: [EventKind] = [.replicationConnectFailed, .replicationBroken, .faultNameUnresolved]
     // Recovery had waited for the receiver if redo ends right after its last failure.
     guard let failure = occurrences.last(failures, member: member, in: span),

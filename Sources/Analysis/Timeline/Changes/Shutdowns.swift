@@ -1,6 +1,6 @@
 public import Model
 
-extension Observations {
+extension Changes {
   private static let signsOfCrash: [EventKind] = [
     .serverBackendCrashed, .serverResettingSessions, .serverWasInterrupted, .serverCrashRecovery,
   ]
@@ -10,7 +10,7 @@ extension Observations {
     let stages: [EventKind] = [
       .serverShutdownRequested, .serverShuttingDown, .serverShutDown, .serverStarting, .runtimeExited, .agentServerDown,
     ]
-    let last = occurrences.last(stages + Self.signsOfCrash, member: member, in: .upTo(instant))
+    let last = log.occurrences.last(stages + Self.signsOfCrash, member: member, in: .upTo(instant))
     return last?.kind == .serverShutdownRequested && last?[.mode] == "smart" ? last : nil
   }
 
@@ -20,7 +20,7 @@ extension Observations {
   public func isShutDownCleanly(_ member: String, after instant: Instant) -> Bool {
     let stages: [EventKind] = [.serverShutdownRequested, .serverShuttingDown, .serverShutDown, .serverStarting]
     let window = Window(from: instant - Slack.stamp, to: nil)
-    let lines = occurrences.of(stages + Self.signsOfCrash, member: member, in: window).drop {
+    let lines = log.occurrences.of(stages + Self.signsOfCrash, member: member, in: window).drop {
       $0.kind == .serverShutdownRequested && $0.mode != .immediate
     }
     return lines.prefix(2).map(\.kind) == [.serverShuttingDown, .serverShutDown] && lines.first?.reason != .crash
@@ -28,13 +28,13 @@ extension Observations {
 
   /// The first line which shows that the server stopped without a shutdown checkpoint.
   public func uncleanStop(of member: String, in window: Window) -> Occurrence? {
-    occurrences.of(Self.signsOfCrash, member: member, in: window).first { !isOfNewData($0) }
+    log.occurrences.of(Self.signsOfCrash, member: member, in: window).first { !tracks.isOfNewData($0) }
   }
 
   /// The warning that a WAL sender gave up during the old primary's shutdown, so that WAL may have stayed unsent.
   public func abandonedStream(in change: LeadershipChange) -> Occurrence? {
     let window = Window(from: change.faultAt - Slack.stamp, to: change.acquiredAt + Slack.stamp)
-    return occurrences.of(.replicationSenderStopped, member: change.oldPrimary, in: window).first {
+    return log.occurrences.of(.replicationSenderStopped, member: change.oldPrimary, in: window).first {
       $0.reason == .shutdown
     }
   }

@@ -1,7 +1,7 @@
 import Algorithms
 public import Model
 
-extension Observations {
+extension Changes {
   /// The line that made the promoted member a synchronous standby before the old primary was lost; nil if there is none,
   /// or if a later line ended that.
   ///
@@ -11,18 +11,19 @@ extension Observations {
     let before = Window.upTo(change.acquiredAt)
     let meanwhile = Window(from: change.faultAt, to: change.acquiredAt)
     // An agent that finds its member unfit does not see it as synchronous, whatever older lines say.
-    let refusals = occurrences.of(.candidateRefused, member: change.newPrimary, in: meanwhile)
+    let refusals = log.occurrences.of(.candidateRefused, member: change.newPrimary, in: meanwhile)
     guard refusals.allSatisfy({ [.waiting, .lostRace].contains($0.reason) }) else { return nil }
     let kinds: [EventKind] = [.replicationSyncChanged, .replicationSyncMissing, .serverParameterChanged]
     // Each term has its own synchronous standbys.
-    let earlier = leadership.terms.last { $0.member != change.oldPrimary && $0.from < change.faultAt }
+    let earlier = tracks.leadership.terms.last { $0.member != change.oldPrimary && $0.from < change.faultAt }
     let term = Window(from: earlier?.from ?? before.from, to: before.to)
-    let reported = occurrences.of(kinds, member: change.oldPrimary, in: term)
+    let reported = log.occurrences.of(kinds, member: change.oldPrimary, in: term)
     // Where Patroni lists the standbys, one that joins displaces no other.
     let isListed = reported.contains { $0.reason == .assigned && $0[.members] != nil }
     let ended = reported.last { !(isListed && $0.reason == .joined) && Self.ends($0, for: change.newPrimary) }
     // Of a quorum, any other standby may have confirmed a commit; only Patroni's own election makes up for that.
-    let isElected = change.acquired?.kind == .leaderAcquired && !occurrences.contains(.operatorRequested, in: meanwhile)
+    let isElected =
+      change.acquired?.kind == .leaderAcquired && !log.occurrences.contains(.operatorRequested, in: meanwhile)
     return reported.last { line in
       line.index > ended?.index ?? -1 && Self.names(change.newPrimary, in: line)
         && (isElected || line.mode != .quorum)
@@ -31,20 +32,23 @@ extension Observations {
 
   /// The last line that changed a setting of a member's server, with its value; nil if that is the default again.
   public func lastChange(of setting: String, on member: String, upTo end: Instant) -> (value: String, by: Occurrence)? {
-    let line = occurrences.of(.serverParameterChanged, member: member, in: .upTo(end)).last { $0[.setting] == setting }
+    let line = log.occurrences.of(.serverParameterChanged, member: member, in: .upTo(end)).last {
+      $0[.setting] == setting
+    }
     guard let line, let value = line[.value] else { return nil }
     return (value, line)
   }
 
   /// Whether the old primary's log ends minutes before its loss shows, so that it may have dropped the standby unseen.
   private func endsBeforeLoss(_ change: LeadershipChange) -> Bool {
-    guard let agent = agents[change.oldPrimary], agent.isRegular, let last = agent.signs.last(upTo: change.acquiredAt)
+    guard let agent = tracks.agents[change.oldPrimary], agent.isRegular,
+      let last = agent.signs.last(upTo: change.acquiredAt)
     else { return false }
-    let times = coverage.times(of: last.source)
+    let times = tracks.coverage.times(of: last.source)
     let end = max(last.at, times[..<times.partitioningIndex { $0 > change.acquiredAt }].last ?? last.at)
     let loss = change.faultEvidence.first?.at ?? change.acquiredAt
-    let renewed = lastRenewal(by: change.oldPrimary, upTo: change.acquiredAt) ?? loss
-    return max(loss, renewed).seconds(since: end) > 4 * timing.ttl
+    let renewed = tracks.lastRenewal(by: change.oldPrimary, upTo: change.acquiredAt) ?? loss
+    return max(loss, renewed).seconds(since: end) > 4 * tracks.timing.ttl
   }
 
   private static func names(_ member: String, in occurrence: Occurrence) -> Bool {
@@ -69,14 +73,4 @@ extension Observations {
     default: return false
     }
   }
-
-  /// The last synchronous standbys that the leader named before it was lost.
-  public func synchronousStandbys(upTo loss: Instant) -> [String]? {
-    let last = occurrences.last(.replicationSyncChanged, in: .upTo(loss))
-    if let last, last.reason == .removed || last.reason == .narrowed && last[.members] == nil { return [] }
-    guard let last, last.reason != .disabled, let members = last[.members] else { return nil }
-    let names = members.split { ", '\"[]".contains($0) }.map(String.init)
-    return names.isEmpty || names == ["*"] ? nil : names
-  }
-
 }

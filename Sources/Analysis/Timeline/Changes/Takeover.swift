@@ -26,12 +26,12 @@ extension Occurrence {
   }
 }
 
-extension Observations {
+extension Changes {
   /// The old primary's clean shutdown, and the line in which the new one had received its WAL to the end.
   public func cleanHandover(in change: LeadershipChange) -> [Occurrence]? {
     let window = Window(from: change.faultAt - Slack.stamp, to: change.acquiredAt + Slack.stamp)
-    guard let down = occurrences.first(.serverShutDown, member: change.oldPrimary, in: window),
-      let ended = occurrences.last(.replicationTerminated, .timelineEnded, member: change.newPrimary, in: window)
+    guard let down = log.occurrences.first(.serverShutDown, member: change.oldPrimary, in: window),
+      let ended = log.occurrences.last(.replicationTerminated, .timelineEnded, member: change.newPrimary, in: window)
     else { return nil }
     return [down, ended]
   }
@@ -41,8 +41,10 @@ extension Observations {
     let kinds: [EventKind] = [
       .timelineSelected, .timelineDiverged, .rewindStarted, .rewindDiverged, .rewindSucceeded, .rewindFailed,
     ]
-    let former = occurrences.of(.serverWasShutDown, in: window).filter { $0.member != leader && $0.statedRole == nil }
-    let traces = occurrences.of(kinds, in: window).filter {
+    let former = log.occurrences.of(.serverWasShutDown, in: window).filter {
+      $0.member != leader && $0.statedRole == nil
+    }
+    let traces = log.occurrences.of(kinds, in: window).filter {
       !(besidesItsPromotion && $0.kind == .timelineSelected && $0.member == leader)
     }
     return (traces + former).ends
@@ -52,44 +54,21 @@ extension Observations {
   public func returnOfNewPrimary(in change: LeadershipChange, freeAt free: Instant) -> Occurrence? {
     guard !change.isPlanned else { return nil }
     let span = Window(from: change.faultAt - Slack.step, to: free)
-    let signs = agents[change.newPrimary]?.signs ?? []
-    if let exit = occurrences.last(.runtimeExited, member: change.newPrimary, in: span) {
+    let signs = tracks.agents[change.newPrimary]?.signs ?? []
+    if let exit = log.occurrences.last(.runtimeExited, member: change.newPrimary, in: span) {
       return signs.first(after: exit.at).flatMap { (0..<Slack.report).contains(free.seconds(since: $0.at)) ? $0 : nil }
     }
     // After a power failure, no line shows the end: its next line is that of a start, long after any lock had expired.
     guard let back = signs.first(after: change.faultAt + Slack.step),
-      back.at.seconds(since: change.faultAt) > timing.handover,
+      back.at.seconds(since: change.faultAt) > tracks.timing.handover,
       [.agentStarted, .dcsReconnected, .agentServerDown].contains(back.kind)
     else { return nil }
-    return (0..<timing.ttl).contains(free.seconds(since: back.at)) ? back : nil
-  }
-
-  /// The last commit of a primary that its successor had replayed; nil if that does not say.
-  package func lastCommit(of member: String, replacedAt takeover: Instant) -> (at: Instant, by: Occurrence)? {
-    let promotion = Window(from: takeover - Slack.step, to: takeover + timing.failover)
-    guard let line = first(.lastCommit, of: leadership.leader(at: takeover), in: promotion), line.member != member,
-      let printed = line[.time].flatMap({ Instant(rfc3339: $0) })
-    else { return nil }
-    return (commitTime(printed: printed, by: member).earliest, line)
-  }
-
-  /// The earliest and the latest instant at which the last transaction that a standby has replayed was committed.
-  ///
-  /// PostgreSQL prints the time from the commit's WAL record (`xact_time`), so it comes from the clock of the primary
-  /// that wrote the record, not from the standby's.
-  func commitTime(printed: Instant, by primary: String) -> (earliest: Instant, latest: Instant) {
-    let clock = directory.source(of: primary).flatMap { clocks[$0] }
-    guard let clock, let offset = clock.offset, offset != 0, let upper = clock.upper else {
-      // A clock that no line shows to be wrong is taken as it is, but proves nothing beyond its bounds. One without
-      // bounds may be in another time zone, so its times prove nothing.
-      return (printed, printed + (clock?.lower.map { max(0, -$0) } ?? 86_400))
-    }
-    return (printed - upper, printed - (clock.lower ?? offset))
+    return (0..<tracks.timing.ttl).contains(free.seconds(since: back.at)) ? back : nil
   }
 
   /// How far a source's clock may be ahead, in seconds, although its times are not corrected.
   func mostAhead(_ source: SourceID) -> Double {
-    guard let clock = clocks[source], clock.offset == 0 else { return 0 }
+    guard let clock = log.clocks[source], clock.offset == 0 else { return 0 }
     return max(0, clock.upper ?? 0)
   }
 }

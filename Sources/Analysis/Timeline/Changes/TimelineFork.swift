@@ -21,9 +21,9 @@ public struct TimelineFork {
     in window: Window,
     replacedAt: Instant?,
     isLastLost: Bool,
-    _ observations: Observations
+    _ changes: Changes
   ) {
-    (self.member, self.window, occurrences) = (member, window, observations.occurrences)
+    (self.member, self.window, occurrences) = (member, window, changes.log.occurrences)
     // A tool's output that was pasted after the log names no member, and must be about the lost one.
     let stated = occurrences.of(.timelineDiverged, in: window).filter {
       $0.member == member || $0.member == nil && isLastLost
@@ -31,7 +31,7 @@ public struct TimelineFork {
     let fork = fork(since: replacedAt ?? window.from)
     let own = ownEnd
     let newer = newerTimeline
-    let rewind = observations.discardingRewinds(in: window).first { $0.member == member }
+    let rewind = changes.discardingRewinds(in: window).first { $0.member == member }
     isSplit = newer != nil || rewind != nil || stated.contains(where: \.statesSplit)
     evidence = Set([stated.first, own?.by, fork.by ?? rewind, newer].compactMap { $0 }).sorted { $0.index < $1.index }
     guard let own, let forkedAt = fork.lsn else { return }
@@ -83,5 +83,17 @@ public struct TimelineFork {
   private var ownEnd: (lsn: LSN, by: Occurrence)? {
     let reported = occurrences.of(.timelineDiverged, .timelineLocal, member: member, in: window)
     return reported.lazy.compactMap { line in line.lsn(.lsn).map { ($0, line) } }.first { $0.0.bytes > 0 }
+  }
+}
+
+extension Changes {
+  /// The lines of pg_rewind that show a fork.
+  ///
+  /// It names the fork even if the member has no WAL beyond it, and then says so.
+  package func discardingRewinds(in window: Window) -> [Occurrence] {
+    log.occurrences.of(.rewindDiverged, .rewindSucceeded, in: window).filter { line in
+      let output = Window(from: line.at, to: line.at).widened(bySeconds: Slack.step)
+      return !log.occurrences.contains(.rewindNotRequired, member: line.member, in: output)
+    }
   }
 }

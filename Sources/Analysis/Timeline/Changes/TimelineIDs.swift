@@ -11,11 +11,11 @@ public struct TimelineIDs {
   /// Lines in which standbys name the primary's timeline.
   private static let followers: [EventKind] = [.timelineOfLeader, .replicationStreaming, .timelineFetching]
 
-  public init(of change: LeadershipChange, in whole: Window, _ observations: Observations) {
+  public init(of change: LeadershipChange, in whole: Window, _ tracks: ClusterTracks) {
     // An incident that stays open reaches beyond the next takeover, whose timeline is not its own.
-    let next = observations.leadership.terms.first { $0.from > change.acquiredAt && $0.member != change.newPrimary }
+    let next = tracks.leadership.terms.first { $0.from > change.acquiredAt && $0.member != change.newPrimary }
     let incident = Window(from: whole.from, to: [whole.to, next.map { $0.from - Slack.tick }].compacted().min())
-    let (window, occurrences) = (Window(from: change.faultAt, to: incident.to), observations.occurrences)
+    let (window, occurrences) = (Window(from: change.faultAt, to: incident.to), tracks.log.occurrences)
     let reported = occurrences.of(Self.followers, in: window)
       .filter { !$0.isSaidByUpstream && $0.member != change.newPrimary }
     let newest = reported.compactMap { $0.integer(.timeline) }.max()
@@ -37,10 +37,10 @@ public struct TimelineIDs {
   }
 }
 
-extension Observations {
+extension Changes {
   /// The last line up to an instant that shows which timeline the cluster was on.
   public func knownTimeline(upTo instant: Instant) -> Occurrence? {
-    occurrences.last(
+    log.occurrences.last(
       [.clusterMemberListed, .replicationStreaming, .timelineOfLeader, .timelineSelected],
       upTo: instant
     ) {
@@ -50,26 +50,26 @@ extension Observations {
 
   /// The leader's timeline, by lines that were written since it took over.
   public func timelineID(of leader: String) -> Int? {
-    let terms = leadership.terms
+    let terms = tracks.leadership.terms
     let before = terms.lastIndex { $0.member != leader }
     let term = before.map { Window(from: terms[$0 + 1].from, to: nil) }
     // The server may be promoted before a line shows that the member leads.
     let promotion = before.map { Window(from: terms[$0].from, to: nil) }
     let own =
-      occurrences.of(.timelineSelected, member: leader, in: promotion)
-      + occurrences.of(.clusterMemberListed, member: leader, in: term)
+      log.occurrences.of(.timelineSelected, member: leader, in: promotion)
+      + log.occurrences.of(.clusterMemberListed, member: leader, in: term)
     let reported = own.filter { $0.fields.integer(.timeline) != nil }.max { $0.index < $1.index }
     // The highest timeline is the leader's, as a diverged member streams on its old one for a moment.
     let seen =
-      occurrences.of(.replicationStreaming, .timelineOfLeader, in: term)
-      + occurrences.of(.timelineDiverged, in: term).filter { $0.reason == .forkedBefore }
+      log.occurrences.of(.replicationStreaming, .timelineOfLeader, in: term)
+      + log.occurrences.of(.timelineDiverged, in: term).filter { $0.reason == .forkedBefore }
     return reported?.fields.integer(.timeline) ?? seen.compactMap { $0.fields.integer(.timeline) }.max()
   }
 }
 
-extension Observations {
+extension Changes {
   /// The position in a member's last `redo done at 0/4015E88` within a time.
   package func endOfReplay(on member: String, in window: Window) -> String? {
-    occurrences.last(.recoveryRedoDone, member: member, in: window)?[.lsn]
+    log.occurrences.last(.recoveryRedoDone, member: member, in: window)?[.lsn]
   }
 }

@@ -16,7 +16,7 @@ extension DisturbanceFinder {
 
   /// A term of a member that still holds an old lock and releases it because it has no data.
   private func isEmpty(_ term: LeaderTerm) -> Bool {
-    release(term) != nil && !observations.servers.values.contains { !$0.writableSpans.isEmpty }
+    release(term) != nil && !tracks.servers.values.contains { !$0.writableSpans.isEmpty }
   }
 
   private func release(_ term: LeaderTerm) -> Occurrence? {
@@ -40,7 +40,7 @@ extension DisturbanceFinder {
     guard span.to == nil else { return [] }
     let leaders = occurrences.of(.bootstrapWaiting, in: span)
     let recoveries = occurrences.of(.agentTaskRunning, in: span).filter { $0.action == .recovery }
-    return (isLong(leaders, seconds: observations.timing.ttl) && !isSomebodyAtIt ? leaders : [])
+    return (isLong(leaders, seconds: tracks.timing.ttl) && !isSomebodyAtIt ? leaders : [])
       + (isLong(recoveries, seconds: Timing.longestRecovery) ? recoveries : [])
   }
 
@@ -50,7 +50,7 @@ extension DisturbanceFinder {
 
   /// Whether a member is still bootstrapping when the log ends, so that the others have to wait.
   private var isSomebodyAtIt: Bool {
-    let recent = Window(from: observations.lastAt - observations.timing.ttl, to: nil)
+    let recent = Window(from: log.lastAt - tracks.timing.ttl, to: nil)
     return occurrences.of(.bootstrapStarted, .agentTaskRunning, in: recent).contains {
       $0.kind == .bootstrapStarted || [.bootstrap, .recovery].contains($0.action)
     }

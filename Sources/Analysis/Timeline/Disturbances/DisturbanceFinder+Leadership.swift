@@ -3,22 +3,22 @@ import Model
 /// Trouble of the leader: its change, its loss, a free lock and a second primary.
 extension DisturbanceFinder {
   func disturbance(_ change: LeadershipChange) -> Disturbance {
-    let soon = Window(from: change.acquiredAt, to: change.acquiredAt + observations.timing.failover)
+    let soon = Window(from: change.acquiredAt, to: change.acquiredAt + tracks.timing.failover)
     let failure = occurrences.last(.promotionFailed, member: change.newPrimary, in: soon)
     let after = Window(from: failure?.at ?? change.acquiredAt - Slack.stamp, to: nil)
-    let spans = observations.servers[change.newPrimary]?.writableSpans ?? []
+    let spans = tracks.servers[change.newPrimary]?.writableSpans ?? []
     // Its own heartbeat may come before the first line in which others name it.
     let isAtWork = spans.last(upTo: change.acquiredAt).map { $0.to == nil && failure == nil } ?? false
-    let isBeforeItsLog = observations.isBeforeLog(of: change.newPrimary, change.acquiredAt)
+    let isBeforeItsLog = changes.isBeforeLog(of: change.newPrimary, change.acquiredAt)
     let writable =
       isBeforeItsLog ? change.acquiredAt : spans.within(after).first?.from ?? (isAtWork ? change.acquiredAt : nil)
     // A member that reads the new timeline from the new primary, or streams from it, proves the promotion.
     let proofs: [EventKind] = [.timelineOfLeader, .replicationStreaming]
-    let since = max(change.acquiredAt, observations.stillPromoting(change.newPrimary) ?? change.acquiredAt)
-    let follower = occurrences.last(proofs, upTo: observations.lastAt) {
+    let since = max(change.acquiredAt, conditions.stillPromoting(change.newPrimary) ?? change.acquiredAt)
+    let follower = occurrences.last(proofs, upTo: log.lastAt) {
       $0.at >= since && $0.member != change.newPrimary && !$0.isSaidByUpstream
     }
-    let around = Window(from: change.acquiredAt, to: change.acquiredAt).widened(bySeconds: observations.timing.failover)
+    let around = Window(from: change.acquiredAt, to: change.acquiredAt).widened(bySeconds: tracks.timing.failover)
     let isSeen = occurrences.list(ofMember: change.newPrimary).within(around).contains {
       $0.role == .agent && follower == nil || $0.role == .server && $0.event.isRecord
     }
@@ -33,8 +33,8 @@ extension DisturbanceFinder {
 
   /// The leader's server stops being writable although leadership stays where it is.
   func primaryInterruptions(besides changes: [LeadershipChange]) -> [Disturbance] {
-    observations.directory.members.flatMap { member -> [Disturbance] in
-      let spans = observations.servers[member]?.spans ?? []
+    log.directory.members.flatMap { member -> [Disturbance] in
+      let spans = tracks.servers[member]?.spans ?? []
       return spans.indices.dropFirst().compactMap { index in
         let (before, after) = (spans[index - 1], spans[index])
         let leader = leadership.leader(at: after.from)
@@ -42,7 +42,7 @@ extension DisturbanceFinder {
         // A log with whole seconds, or without times, shows only by its order that the server came back.
         let back = spans[index...].first(where: \.state.isWritable)
         // Nobody waits for a primary once the member leads a standby cluster.
-        let beats = back == nil ? observations.agents[member]?.heartbeats.after(after.from) : nil
+        let beats = back == nil ? tracks.agents[member]?.heartbeats.after(after.from) : nil
         let standby = beats?.first { $0.statedRole == .standbyLeader }
         let window = Window(from: lossBefore(after, of: member, since: before.from), to: back?.from ?? standby?.at)
         // A loss after which another member became leader belongs to that change.
@@ -59,20 +59,20 @@ extension DisturbanceFinder {
     let held = occurrences.of(.leaderAcquired).filter { $0.reason == .held }
     let anew = held.prefix(1).compactMap { lock -> Disturbance? in
       // The leader of a standby cluster is promoted on purpose, and a standby has only just got the lock.
-      guard let member = lock.member, let history = observations.servers[member], lock.statedRole != .standbyLeader,
-        ![.standbyLeader, .replica].contains(observations.agents[member]?.heartbeats.last(upTo: lock.at)?.statedRole),
+      guard let member = lock.member, let history = tracks.servers[member], lock.statedRole != .standbyLeader,
+        ![.standbyLeader, .replica].contains(tracks.agents[member]?.heartbeats.last(upTo: lock.at)?.statedRole),
         history.writableSpans.first.map({ $0.from >= lock.at }) ?? true
       else { return nil }
       let back = history.writableSpans.first?.from
       // Without its rounds, nothing shows that it had not been at work until shortly before.
-      let heard = observations.lateStart(of: member) ?? observations.firstAt
-      let isWatched = observations.agents[member]?.logsRounds == true
-      let from = isWatched ? min(heard, lock.at) : max(heard, lock.at - observations.timing.round)
+      let heard = silences.lateStart(of: member) ?? log.firstAt
+      let isWatched = tracks.agents[member]?.logsRounds == true
+      let from = isWatched ? min(heard, lock.at) : max(heard, lock.at - tracks.timing.round)
       return Disturbance(.primaryInterruption, of: member, in: Window(from: from, to: back), by: [lock])
     }
     guard let last = leadership.terms.last else { return anew }
     if let down = leaderFoundDown(last) { return anew + [down] }
-    guard let end = last.ended, end.kind == .leaderReleased, observations.servers[last.member]?.spans.isEmpty != false
+    guard let end = last.ended, end.kind == .leaderReleased, tracks.servers[last.member]?.spans.isEmpty != false
     else { return anew }
     return anew + [Disturbance(.primaryInterruption, of: last.member, in: Window(from: end.at, to: nil), by: [end])]
   }
@@ -80,7 +80,7 @@ extension DisturbanceFinder {
   /// A member creates a new cluster although there had been one; a standby leader only copies its upstream again.
   func recreations() -> [Disturbance] {
     occurrences.of(.bootstrapSucceeded).compactMap { anew in
-      let before = Window(from: observations.firstAt, to: anew.at)
+      let before = Window(from: log.firstAt, to: anew.at)
       guard let member = anew.member, let start = occurrences.last(.bootstrapStarted, member: member, in: before),
         let sign = lastSignOfCluster(before: start, on: member), sign.statedRole != .standbyLeader
       else { return nil }
@@ -90,12 +90,12 @@ extension DisturbanceFinder {
 
   /// A container that was created anew has no heartbeats from before, but other members or a client may.
   private func lastSignOfCluster(before bootstrap: Occurrence, on member: String) -> Occurrence? {
-    if let own = observations.agents[member]?.heartbeats.before(index: bootstrap.index).last { return own }
+    if let own = tracks.agents[member]?.heartbeats.before(index: bootstrap.index).last { return own }
     let earlier = Window.upTo(bootstrap.at - Slack.report)
     let beat = occurrences.last(Sign(.agentHeartbeat) { $0.statedRole != .leaderless }, member: nil, in: earlier)
     // Another service's "inserted" may be about another database.
-    let write = observations.clients.writesSucceeded.within(earlier).last {
-      observations.sources[$0.source]?.outsider?.speaksPostgres ?? true
+    let write = tracks.clients.writesSucceeded.within(earlier).last {
+      log.sources[$0.source]?.outsider?.speaksPostgres ?? true
     }
     return beat ?? write ?? longWait(before: bootstrap, on: member)
   }
@@ -103,25 +103,25 @@ extension DisturbanceFinder {
   /// A member without data logs "waiting for leader to bootstrap" for as long as the DCS knows a cluster; in a new
   /// project it waits only for another member's bootstrap.
   private func longWait(before bootstrap: Occurrence, on member: String) -> Occurrence? {
-    let earlier = Window.upTo(bootstrap.at - observations.timing.ttl)
+    let earlier = Window.upTo(bootstrap.at - tracks.timing.ttl)
     guard !occurrences.contains(.bootstrapStarted, .bootstrapFailed, in: earlier) else { return nil }
     return occurrences.first(.bootstrapWaiting, member: member, in: earlier)
   }
 
   /// A leader that holds the lock while its server is not running from the first line on.
   private func leaderFoundDown(_ term: LeaderTerm) -> Disturbance? {
-    guard term.beginning == .found, let history = observations.servers[term.member], let first = history.spans.first,
+    guard term.beginning == .found, let history = tracks.servers[term.member], let first = history.spans.first,
       [.starting, .stopping, .down, .resetting].contains(first.state), let began = first.began,
       !occurrences.contains(.bootstrapStarted, .bootstrapSucceeded, .agentStarted, member: term.member)
     else { return nil }
     let back = history.writableSpans.first?.from
-    guard (back ?? observations.lastAt).seconds(since: first.from) >= Horizon.task else { return nil }
+    guard (back ?? log.lastAt).seconds(since: first.from) >= Horizon.task else { return nil }
     return Disturbance(.primaryInterruption, of: term.member, in: Window(from: first.from, to: back), by: [began])
   }
 
   /// Times in which members read in the DCS that nobody holds the lock, if no other line shows a loss.
   func leaderless(besides found: [Disturbance]) -> [Disturbance] {
-    observations.lock.spans.compactMap { span in
+    tracks.lock.spans.compactMap { span in
       guard span.state == .free, let first = span.began, let last = span.latest else { return nil }
       let window = span.window
       let isKnown = found.contains { $0.kind != .client && !$0.isReplicas && $0.window.overlaps(window) }
@@ -133,7 +133,7 @@ extension DisturbanceFinder {
       let before = leadership.terms.last(upTo: first.at)?.member
       // Patroni finds its server stopped before it reads the lock, and both are one incident.
       let stop = found.first {
-        before == nil && $0.isReplicas && $0.start < window.from && $0.start + observations.timing.round > window.from
+        before == nil && $0.isReplicas && $0.start < window.from && $0.start + tracks.timing.round > window.from
       }
       let whole = Window(from: stop?.start ?? window.from, to: window.to)
       return Disturbance(.primaryInterruption, of: Unnamed.name(before), in: whole, by: [first, last])
@@ -142,14 +142,14 @@ extension DisturbanceFinder {
 
   /// Whether a standby found at the end of a span that a primary still runs without it.
   private func isPrimaryAlive(in span: Window) -> Bool {
-    let end = span.to ?? observations.lastAt
-    let recent = Window(from: max(span.from, end - observations.timing.ttl), to: end)
+    let end = span.to ?? log.lastAt
+    let recent = Window(from: max(span.from, end - tracks.timing.ttl), to: end)
     return occurrences.of(.candidateRefused, in: recent).contains { $0.reason == .primaryAlive }
   }
 
   /// Whether a bootstrap that will succeed is under way; it restarts its server before anyone can use it.
   private func isFounding(at instant: Instant) -> Bool {
-    guard let first = observations.lock.spans.first(where: { $0.state != .free }), first.from > instant else {
+    guard let first = tracks.lock.spans.first(where: { $0.state != .free }), first.from > instant else {
       return false
     }
     return occurrences.contains(.bootstrapStarted, in: .upTo(instant)) && occurrences.contains(.bootstrapSucceeded)
@@ -166,20 +166,20 @@ extension DisturbanceFinder {
   /// A server that is found stopped, or starts again, was lost before that line.
   private func lossBefore(_ span: ServerSpan, of member: String, since start: Instant) -> Instant {
     guard span.state == .starting || span.state == .down else { return span.from }
-    return PrimaryLoss(of: member, before: span.from, after: start, observations: observations).at
+    return PrimaryLoss(of: member, before: span.from, after: start, changes: conditions.changes).at
   }
 
   /// The last leader stops logging for good, and others report that it is missing.
   func silentLeader() -> [Disturbance] {
-    guard let term = leadership.terms.last, let agent = observations.agents[term.member] else { return [] }
+    guard let term = leadership.terms.last, let agent = tracks.agents[term.member] else { return [] }
     guard let last = agent.signs.last else { return unseenLeader(term) }
-    let loss = PrimaryLoss(of: term.member, before: observations.lastAt, after: term.from, observations: observations)
+    let loss = PrimaryLoss(of: term.member, before: log.lastAt, after: term.from, changes: conditions.changes)
     // A pooler's lost connection alone can have many reasons, so others have to miss the leader as well.
     let missed = loss.evidence.filter { $0.kind != .poolerServerClosed }
-    let seen = observations.lastSeen(term.member) ?? last.at
-    let isWitnessed = observations.silence(of: term.member)?.meaning ?? .witnessed == .witnessed
-    guard observations.serverState(of: term.member, at: observations.lastAt).isWritable,
-      observations.isMissedByAll(term) || isWitnessed && observations.lastAt > max(last.at, seen) + agent.pace.silence,
+    let seen = tracks.lastSeen(term.member) ?? last.at
+    let isWitnessed = silences.silence(of: term.member)?.meaning ?? .witnessed == .witnessed
+    guard tracks.serverState(of: term.member, at: log.lastAt).isWritable,
+      changes.isMissedByAll(term) || isWitnessed && log.lastAt > max(last.at, seen) + agent.pace.silence,
       missed.contains(where: { $0.at > max(last.at, seen) - Slack.stamp })
     else { return [] }
     return [Disturbance(.primaryInterruption, of: term.member, in: Window(from: loss.at, to: nil), by: loss.evidence)]
@@ -187,12 +187,12 @@ extension DisturbanceFinder {
 
   /// A leader without a log of its own that others neither reach nor name any more.
   private func unseenLeader(_ term: LeaderTerm) -> [Disturbance] {
-    let end = observations.lastAt
-    let renewed = observations.lastRenewal(by: term.member, upTo: end)
-    let named = renewed?.advanced(bySeconds: observations.timing.ttl) ?? term.from
+    let end = log.lastAt
+    let renewed = tracks.lastRenewal(by: term.member, upTo: end)
+    let named = renewed?.advanced(bySeconds: tracks.timing.ttl) ?? term.from
     let start = renewed ?? term.from
     let reach = end.seconds(since: start)
-    let loss = PrimaryLoss(of: term.member, before: end, after: start, observations: observations, reach: reach)
+    let loss = PrimaryLoss(of: term.member, before: end, after: start, changes: conditions.changes, reach: reach)
     let later = Window(from: named + Slack.tick, to: nil)
     // Standbys look for the healthiest member only while nobody holds the lock.
     let isFree = occurrences.of(.candidateRefused, in: later).count >= 3
@@ -200,11 +200,11 @@ extension DisturbanceFinder {
       [.refused, .noRoute, .timeout, .dns].contains($0.reason)
     }
     let isDead =
-      failures.count >= 3 && end.seconds(since: named) > observations.timing.ttl
-      && failures.last.map { end.seconds(since: $0.at) < observations.timing.ttl } ?? false
+      failures.count >= 3 && end.seconds(since: named) > tracks.timing.ttl
+      && failures.last.map { end.seconds(since: $0.at) < tracks.timing.ttl } ?? false
     let isAtWork =
       occurrences.of(.replicationStreaming, in: Window(from: loss.at, to: nil)).contains { !$0.isSaidByUpstream }
-      || observations.clients.writesSucceeded.last.map { $0.at > loss.at } ?? false
+      || tracks.clients.writesSucceeded.last.map { $0.at > loss.at } ?? false
     guard isFree || isDead, !isAtWork, !isPrimaryAlive(in: later) else { return [] }
     return [Disturbance(.primaryInterruption, of: term.member, in: Window(from: loss.at, to: nil), by: loss.evidence)]
   }
@@ -212,13 +212,13 @@ extension DisturbanceFinder {
   /// A leader's server that does not answer its agent for several loops although it was not stopped.
   func stalledServers() -> [Disturbance] {
     var result: [Disturbance] = []
-    for sign in observations.episode(.stall)?.lines ?? [] {
-      guard let member = sign.member, observations.writableLeader(at: sign.at) == member else { continue }
+    for sign in tracks.episode(.stall)?.lines ?? [] {
+      guard let member = sign.member, conditions.writableLeader(at: sign.at) == member else { continue }
       if let last = result.indices.last, result[last].member == member, result[last].window.contains(sign.at) {
         result[last].evidence.append(sign)
         continue
       }
-      let back = observations.agents[member]?.heartbeats.first(after: sign.at)?.at
+      let back = tracks.agents[member]?.heartbeats.first(after: sign.at)?.at
       result.append(Disturbance(.primaryInterruption, of: member, in: Window(from: sign.at, to: back), by: [sign]))
     }
     return result.filter { $0.evidence.count >= 2 }
@@ -231,13 +231,13 @@ extension DisturbanceFinder {
     for occurrence in lines where occurrence.isFailsafe || isOwnStep(occurrence) {
       guard let member = occurrence.member else { continue }
       if let last = result.indices.last,
-        result[last].window.widened(bySeconds: observations.timing.ttl).contains(occurrence.at)
+        result[last].window.widened(bySeconds: tracks.timing.ttl).contains(occurrence.at)
       {
         result[last].evidence.append(occurrence)
         continue
       }
-      let outage = observations.store.unreachable.first {
-        $0.member == member && $0.window.widened(bySeconds: observations.timing.retryTimeout).contains(occurrence.at)
+      let outage = tracks.store.unreachable.first {
+        $0.member == member && $0.window.widened(bySeconds: tracks.timing.retryTimeout).contains(occurrence.at)
       }
       let later = Window(from: occurrence.at, to: nil)
       let back = occurrences.first(.agentHeartbeat, .leaderAcquired, member: member, in: later)?.at
@@ -256,14 +256,14 @@ extension DisturbanceFinder {
     guard step.isForWantOfStore else { return false }
     guard step.reason == .renewFailed else { return true }
     // A search may have left out the takeover, so only the DCS's own trouble shows that it was at fault.
-    if observations.coverage.routine.isSearchResult, !occurrences.hasStoreTrouble(around: step.at) { return false }
-    return leadership.leader(at: step.at) == step.member && observations.lostLock(before: step) == nil
+    if tracks.coverage.routine.isSearchResult, !occurrences.hasStoreTrouble(around: step.at) { return false }
+    return leadership.leader(at: step.at) == step.member && tracks.lostLock(before: step) == nil
   }
 
   /// A server that accepts writes while another member is the leader: promoted manually, or started without Patroni.
   func strayPrimaries() -> [Disturbance] {
-    observations.directory.members.flatMap { member -> [Disturbance] in
-      guard let history = observations.servers[member], !leadership.outsiders.contains(member) else { return [] }
+    log.directory.members.flatMap { member -> [Disturbance] in
+      guard let history = tracks.servers[member], !leadership.outsiders.contains(member) else { return [] }
       return history.writableSpans.compactMap { span in
         guard let began = span.began, began.kind == .serverReady,
           let beat = leaderBeat(besides: member, in: span, from: began)
@@ -279,33 +279,33 @@ extension DisturbanceFinder {
     guard let first = kept.first, let last = kept.last else { return nil }
     let window = Window(from: first.at, to: span.to)
     let reads = occurrences.of(.agentLockOwner, member: member, in: Window(from: first.at - Slack.stamp, to: last.at))
-    guard let read = reads.last(where: { ($0[.leader].flatMap(observations.directory.canonical) ?? member) != member }),
-      read.at.seconds(since: first.at) > observations.timing.ttl,
+    guard let read = reads.last(where: { ($0[.leader].flatMap(log.directory.canonical) ?? member) != member }),
+      read.at.seconds(since: first.at) > tracks.timing.ttl,
       leadership.terms.last(upTo: read.at)?.isStandbyLeader != true,
-      leadership.leader(at: last.at + observations.timing.ttl) != member
+      leadership.leader(at: last.at + tracks.timing.ttl) != member
     else { return nil }
     return Disturbance(.strayPrimary, of: member, in: window, by: [first, read])
   }
 
   /// A heartbeat of another leader while the member accepted writes without having taken the lock.
   private func leaderBeat(besides member: String, in span: ServerSpan, from began: Occurrence) -> Occurrence? {
-    guard let leader = observations.writableLeader(at: span.from), leader != member else { return nil }
+    guard let leader = conditions.writableLeader(at: span.from), leader != member else { return nil }
     let near = Window(
-      from: span.from - observations.timing.handover,
-      to: (span.to ?? span.from).advanced(bySeconds: observations.timing.ttl)
+      from: span.from - tracks.timing.handover,
+      to: (span.to ?? span.from).advanced(bySeconds: tracks.timing.ttl)
     )
     guard !leadership.terms.contains(where: { $0.member == member && near.contains($0.from) }) else { return nil }
     // Without an agent, the leader's checkpoints show that it still runs, and only a former primary is known to be of
     // the same cluster.
-    let beats = observations.agents[leader]?.heartbeats ?? []
+    let beats = tracks.agents[leader]?.heartbeats ?? []
     let terms = leadership.terms.upTo(span.from).suffix(2)
     let first = occurrences.list(ofMember: member).first?.at ?? span.from
     let isFormer = terms.first?.member == member && terms.last.map { first < $0.from } == true
     let signs = beats.isEmpty && isFormer ? occurrences.of(.serverCheckpoint, member: leader) : beats
     return signs.within(span.window.widened(bySeconds: Slack.stamp)).first { beat in
-      let doubt = observations.clockDoubt(between: beat, began)
+      let doubt = tracks.clockDoubt(between: beat, began)
       let leads =
-        beats.isEmpty ? observations.serverState(of: leader, at: beat.at).isWritable : beat.statedRole == .leader
+        beats.isEmpty ? tracks.serverState(of: leader, at: beat.at).isWritable : beat.statedRole == .leader
       return leads && beat.earliest > span.from.advanced(bySeconds: Slack.burst + doubt)
     }
   }

@@ -4,17 +4,17 @@ import Model
 /// Trouble of proxies and poolers.
 extension DisturbanceFinder {
   func routing() -> [Disturbance] {
-    observations.proxies.withoutServer.compactMap { span in
+    tracks.proxies.withoutServer.compactMap { span in
       // A proxy has no server until its first checks after a start; that is no outage, unless a client had got through.
-      let learns = observations.proxies.starts.contains { start in
+      let learns = tracks.proxies.starts.contains { start in
         let age = span.window.from.seconds(since: start.at)
         return age >= -Slack.stamp && age < ProxyTime.checks && isFirst(start)
-          && observations.clients.writesSucceeded.within(Window(from: start.at, to: max(start.at, span.window.from)))
+          && tracks.clients.writesSucceeded.within(Window(from: start.at, to: max(start.at, span.window.from)))
             .isEmpty
       }
       // Nor is the wait for the first checks of a cluster that has just been created.
       let creation = span.window.to.map {
-        Window(from: max(span.window.from - Slack.step, $0 - observations.timing.failover), to: $0)
+        Window(from: max(span.window.from - Slack.step, $0 - tracks.timing.failover), to: $0)
       }
       let awaitsCreation = creation.map { occurrences.contains(.bootstrapSucceeded, in: $0) } ?? false
       guard !learns, !awaitsCreation else { return nil }
@@ -35,9 +35,9 @@ extension DisturbanceFinder {
     let startsAndEnds = occurrences.of(.proxyStarting, .proxyStopping, .runtimeExited)
     let bySource = Dictionary(grouping: occurrences.of(.proxyStarting, .proxyStopping, .proxyWorkerDied), by: \.source)
     let newProcesses = Set(bySource.values.flatMap { ProxyStarts.restarts(among: $0.map(\.event)) }.map(\.arrival))
-    let onlyProxy = newProcesses.isEmpty ? nil : observations.onlyLog(of: .proxy)
+    let onlyProxy = newProcesses.isEmpty ? nil : conditions.onlyLog(of: .proxy)
     var runs: [SourceID: Instant] = [:]
-    for start in observations.proxies.starts {
+    for start in tracks.proxies.starts {
       let lastLine = lastLogTime(of: start.source, before: start.at - Slack.burst)
       let run = runs[start.source]
       if run.map({ start.at > $0 + Slack.burst }) ?? true { runs[start.source] = start.at }
@@ -45,18 +45,18 @@ extension DisturbanceFinder {
       let before = lastLine ?? untimedEnd(before: start, among: startsAndEnds)
       guard let earlier = before ?? (isNewProcess ? start.at : nil) else { continue }
       if let last = result.last, last.window.widened(bySeconds: Slack.report).contains(start.at) { continue }
-      let stops = observations.proxies.stops.filter {
+      let stops = tracks.proxies.stops.filter {
         $0.source == start.source && $0.at >= run ?? $0.at && $0.at <= start.at
           && start.at.seconds(since: $0.at) < RuntimeTime.restartDelay
       }
       let exit = occurrences.last(.runtimeExited, in: Window(from: earlier, to: start.at)).flatMap {
-        $0[.name]?.isContainer(ofSource: observations.name(of: start.source)) == true ? $0 : nil
+        $0[.name]?.isContainer(ofSource: log.name(of: start.source)) == true ? $0 : nil
       }
       // A reload stops only single listeners of the old worker, while a real stop ends the whole process.
       let hasEnded = stops.contains { $0[.frontend] == nil } || exit != nil
       let areClientsHurt = hurtsClients(from: stops.first?.at ?? earlier, to: start.at)
       guard areClientsHurt ?? (hasEnded || isNewProcess && start.source == onlyProxy) else { continue }
-      let used = observations.clients.outages.of(.write, overlapping: Window(from: start.at, to: start.at)).first?
+      let used = tracks.clients.outages.of(.write, overlapping: Window(from: start.at, to: start.at)).first?
         .lastGood?.at
       // A proxy that is killed logs nothing, so without a client only its new start has a time.
       let missed = missedTakeover(before: start, since: earlier)
@@ -69,14 +69,14 @@ extension DisturbanceFinder {
 
   /// A takeover after which a proxy that usually logs all the time stayed silent until its start.
   private func missedTakeover(before start: Occurrence, since lastLine: Instant) -> Instant? {
-    guard observations.coverage.silences(of: start.source).contains(where: { $0.contains(start.at - Slack.step) })
+    guard tracks.coverage.silences(of: start.source).contains(where: { $0.contains(start.at - Slack.step) })
     else { return nil }
     return leadership.terms.within(Window(from: lastLine, to: start.at)).last?.from
   }
 
   /// When a proxy without times ended before a start, if the lines of other programs around both date them.
   private func untimedEnd(before start: Occurrence, among startsAndEnds: [Occurrence]) -> Instant? {
-    let container = observations.name(of: start.source)
+    let container = log.name(of: start.source)
     let previous = startsAndEnds.before(index: start.index).suffix(Self.mostEndsInBetween).last { line in
       guard line.kind == .runtimeExited else { return line.source == start.source }
       return line[.name]?.isContainer(ofSource: container) == true
@@ -94,25 +94,25 @@ extension DisturbanceFinder {
       from: max(start, end - RuntimeTime.restartDelay).advanced(bySeconds: -Slack.client),
       to: end + ClientTime.timeout
     )
-    guard observations.clients.areThere(in: span) else { return nil }
-    if !observations.clients.outages.of(.write, overlapping: span).isEmpty { return true }
+    guard tracks.clients.areThere(in: span) else { return nil }
+    if !tracks.clients.outages.of(.write, overlapping: span).isEmpty { return true }
     let moment = Window(from: end, to: end)
-    return observations.clients.hesitations.of(.write, overlapping: span).contains { $0.mayBelong(to: moment) }
+    return tracks.clients.hesitations.of(.write, overlapping: span).contains { $0.mayBelong(to: moment) }
   }
 
   private func lastLogTime(of source: SourceID, before instant: Instant) -> Instant? {
-    let sightings = observations.coverage.times(of: source)
+    let sightings = tracks.coverage.times(of: source)
     return sightings[..<sightings.partitioningIndex { $0 >= instant }].last
   }
 
   func poolerDowns() -> [Disturbance] {
-    observations.poolers.downs.filter { down in
+    tracks.poolers.downs.filter { down in
       // A pooler in a member's container ends with that container.
-      let host = observations.directory.member(ofSource: down.by.source)
+      let host = log.directory.member(ofSource: down.by.source)
       if let host, occurrences.contains(.runtimeExited, member: host, in: down.window) { return false }
-      guard let member = observations.poolers.members[down.by.source] else { return !startsWithMember(down.by) }
+      guard let member = tracks.poolers.members[down.by.source] else { return !startsWithMember(down.by) }
       let around = down.window.widened(bySeconds: Slack.report)
-      return [down.window.from, down.window.to ?? observations.lastAt].allSatisfy {
+      return [down.window.from, down.window.to ?? log.lastAt].allSatisfy {
         leadership.leader(at: $0) == member
       }
         && !occurrences.contains(.serverStarting, member: member, in: around)
@@ -123,15 +123,15 @@ extension DisturbanceFinder {
   private func startsWithMember(_ line: Occurrence) -> Bool {
     let soon = Window(from: line.at, to: line.at + Slack.report)
     return line.kind == .poolerStarting
-      && observations.directory.members.contains(where: observations.directory.isMixed)
+      && log.directory.members.contains(where: log.directory.isMixed)
       && occurrences.of(.serverStarting, in: soon).contains { $0.source == line.source }
   }
 
   /// A proxy or a pooler that ended for good, and that clients miss or cannot do without.
   func lostEntrances() -> [Disturbance] {
     [ComponentRole.pooler, .proxy].compactMap { program in
-      guard let end = observations.lostEntrance(program),
-        hurtsClients(from: end.at, to: observations.lastAt) ?? observations.isOnly(program, endedBy: end)
+      guard let end = conditions.lostEntrance(program),
+        hurtsClients(from: end.at, to: log.lastAt) ?? conditions.isOnly(program, endedBy: end)
       else { return nil }
       return Disturbance(program == .proxy ? .proxyRestart : .poolerDown, in: Window(from: end.at, to: nil), by: [end])
     }
@@ -141,31 +141,31 @@ extension DisturbanceFinder {
   /// mistakes.
   func poolerComplaints(besides exhausted: [Disturbance]) -> [Disturbance] {
     let own: Set<Reason> = [.waitTimeout, .loginTimeout, .serverLogin, .tooMany]
-    let complaints = observations.poolers.clientsFailed.filter { line in
+    let complaints = tracks.poolers.clientsFailed.filter { line in
       let earlier = exhausted[..<exhausted.partitioningIndex { $0.start > line.at }].last
       return own.contains(line.reason ?? .other) && earlier?.window.contains(line.at) != true
-        && !observations.poolers.lacksDatabase(line)
-        && observations.poolers.members[line.source].map { leadership.leader(at: line.at) == $0 } ?? true
+        && !tracks.poolers.lacksDatabase(line)
+        && tracks.poolers.members[line.source].map { leadership.leader(at: line.at) == $0 } ?? true
     }
     return groups(.poolerFailing, of: complaints).filter { $0.evidence.count >= 5 }
   }
 
   /// Clients that wait in vain for one of the pooler's connections, although the pooler reaches a working primary.
   func exhaustedPools() -> [Disturbance] {
-    let poolers = observations.poolers
+    let poolers = tracks.poolers
     let waits = poolers.clientsFailed.filter { line in
       guard line.reason == .waitTimeout, let age = line.seconds(.ageSeconds),
         let leader = leadership.leader(at: line.at),
-        let primary = observations.servers[leader]?.writableSpans.last(upTo: line.at), primary.window.contains(line.at),
-        primary.from <= max(line.at - age, observations.firstAt)
+        let primary = tracks.servers[leader]?.writableSpans.last(upTo: line.at), primary.window.contains(line.at),
+        primary.from <= max(line.at - age, log.firstAt)
       else { return false }
-      let reached = poolers.serverConnected.last(upTo: line.at - age)?.at ?? observations.firstAt
+      let reached = poolers.serverConnected.last(upTo: line.at - age)?.at ?? log.firstAt
       // Of the attempts that failed later, only the next ones can have begun before.
       return !poolers.failedAttempts.after(reached).prefix(8).contains { $0.began <= line.at }
     }
     return groups(.poolExhausted, of: waits).filter { $0.evidence.clients >= 2 }.map { found in
       var found = found
-      found.window.from = max(observations.firstAt, found.start - (found.evidence.first?.seconds(.ageSeconds) ?? 0))
+      found.window.from = max(log.firstAt, found.start - (found.evidence.first?.seconds(.ageSeconds) ?? 0))
       return found
     }
   }

@@ -2,11 +2,11 @@ import Algorithms
 import Model
 
 /// Collects all problems in a log, in time order.
-struct DisturbanceFinder {
-  let observations: Observations
+struct DisturbanceFinder: ReadsConditions {
+  let conditions: Conditions
 
-  var occurrences: Occurrences { observations.occurrences }
-  var leadership: Leadership { observations.leadership }
+  var occurrences: Occurrences { log.occurrences }
+  var leadership: Leadership { tracks.leadership }
 
   func disturbances() -> [Disturbance] {
     let changes = leadershipChanges()
@@ -17,9 +17,9 @@ struct DisturbanceFinder {
       + leadersWithoutStore() + strayPrimaries() + recreations()
       + replicaTroubles() + upstreamComplaints()
       + routing() + proxyRestarts() + poolerDowns() + lostEntrances()
-      + shortages(.connectionsExhausted, of: observations.lackOfConnections())
+      + shortages(.connectionsExhausted, of: conditions.lackOfConnections())
       + shortages(.diskFull, of: occurrences.of(.faultDiskFull).filter { !mayBeForeign($0) })
-      + shortages(.transactionIDsExhausted, of: observations.wraparounds)
+      + shortages(.transactionIDsExhausted, of: conditions.wraparounds)
       + shortages(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
       + (bootstrapFailure.map { [$0] } ?? []) + clientOutages()
@@ -32,9 +32,9 @@ struct DisturbanceFinder {
 
   /// Adds each stop of the whole stack, with which the losses that only a silence dates begin, so that all are one incident.
   private func withStackStops(_ found: [Disturbance]) -> [Disturbance] {
-    guard !observations.stackStops.isEmpty else { return found }
+    guard !tracks.stackStops.isEmpty else { return found }
     let losses = found.filter { $0.stopsWrites && !$0.isCrash }.sorted { $0.start < $1.start }
-    let added = observations.stackStops.flatMap { disturbances(of: $0, among: losses) }
+    let added = tracks.stackStops.flatMap { disturbances(of: $0, among: losses) }
     let stops = added.filter { $0.kind == .stackStop }
     return added
       + found.map { part in
@@ -49,7 +49,7 @@ struct DisturbanceFinder {
 
   /// The stop lasts for as long as there is no primary; a loss that no member has logged comes with it.
   private func disturbances(of stop: StackStop, among losses: [Disturbance]) -> [Disturbance] {
-    let reach = observations.timing.round + Slack.step + RuntimeTime.stopGrace
+    let reach = tracks.timing.round + Slack.step + RuntimeTime.stopGrace
     let begun = losses[..<losses.partitioningIndex { $0.start > stop.at + reach }]
     if let loss = begun.suffix(4).first(where: { $0.window.to.map { $0 > stop.at } ?? true }) {
       let start = loss.start < stop.at - reach ? stop.at : min(loss.start, stop.evidence[0].at)
@@ -65,17 +65,17 @@ struct DisturbanceFinder {
 
   /// A standby logs in every round, while a pooler or a proxy that is well may be silent for long before its new start.
   private func mayBegin(_ part: Disturbance, with stop: Disturbance) -> Bool {
-    if part.kind == .replicaTrouble { return stop.start < part.start + observations.timing.lateRound }
+    if part.kind == .replicaTrouble { return stop.start < part.start + tracks.timing.lateRound }
     let hasOnlyStart = part.evidence.allSatisfy { [.poolerStarting, .proxyStarting].contains($0.kind) }
-    let earlier = Window(from: part.start, to: max(part.start, stop.start - observations.timing.round))
-    let hadClientsFailed = !observations.clients.writesFailed.within(earlier).isEmpty
+    let earlier = Window(from: part.start, to: max(part.start, stop.start - tracks.timing.round))
+    let hadClientsFailed = !tracks.clients.writesFailed.within(earlier).isEmpty
     return part.stopsEntrance && hasOnlyStart && !hadClientsFailed
   }
 
   /// Whether members or a route were only missing because the stack was being started.
   private func isOfStartup(_ found: Disturbance) -> Bool {
-    let end = found.window.to ?? observations.lastAt
-    guard let startup = observations.startup, startup.contains(end), found.evidence.last?.marks(.founding) != true,
+    let end = found.window.to ?? log.lastAt
+    guard let startup = tracks.startup, startup.contains(end), !tracks.shows(.founding, found.evidence.last),
       [.replicaTrouble, .primaryInterruption, .routing].contains(found.kind)
     else { return false }
     let before = Window.upTo(found.start - Slack.tick)
@@ -98,8 +98,8 @@ struct DisturbanceFinder {
   // MARK: - Replicas
 
   private func replicaTroubles() -> [Disturbance] {
-    observations.directory.members.filter { !leadership.outsiders.contains($0) }
-      .flatMap { ReplicaTrouble(member: $0, observations: observations).all }
+    log.directory.members.filter { !leadership.outsiders.contains($0) }
+      .flatMap { ReplicaTrouble(member: $0, conditions: conditions).all }
   }
 
   /// An unnamed standby keeps asking for WAL that is gone, as only its upstream reports.
@@ -107,7 +107,7 @@ struct DisturbanceFinder {
     let lines = occurrences.of(.replicationWALMissing)
     guard lines.allSatisfy(\.isSaidByUpstream), let first = lines.first, let last = lines.last,
       last.at.seconds(since: first.at) >= Horizon.trouble
-        || observations.lastAt.seconds(since: last.at) < Horizon.trouble
+        || log.lastAt.seconds(since: last.at) < Horizon.trouble
     else { return [] }
     return [Disturbance(.replicaTrouble, in: Window(from: first.at, to: nil), by: [first, last])]
   }
@@ -121,7 +121,7 @@ struct DisturbanceFinder {
   private func shortages(_ kind: Disturbance.Kind, of lines: [Occurrence]) -> [Disturbance] {
     lines.map(\.member).distinct.flatMap { member in groups(kind, of: lines.filter { $0.member == member }) }.map {
       var shortage = $0
-      let leaders = [$0.start, $0.window.to ?? observations.lastAt].compactMap(leadership.leader)
+      let leaders = [$0.start, $0.window.to ?? log.lastAt].compactMap(leadership.leader)
       shortage.isOnStandby = $0.member.flatMap(Unnamed.name).map { !leaders.isEmpty && !leaders.contains($0) } == true
       return shortage
     }
@@ -148,7 +148,7 @@ struct DisturbanceFinder {
 
   /// In a host's journal, the bare output of a tool or of Python may be any program's if the agent works as usual.
   private func mayBeForeign(_ line: Occurrence) -> Bool {
-    guard line.role == .agent, line.event.level == nil, let framing = observations.sources[line.source]?.framing,
+    guard line.role == .agent, line.event.level == nil, let framing = log.sources[line.source]?.framing,
       framing.isOfHost
     else { return false }
     // A traceback follows the agent's own error.
@@ -164,32 +164,32 @@ struct DisturbanceFinder {
   private func isOpen(_ found: Disturbance) -> Bool {
     if found.kind == .transactionIDsExhausted, let end = found.window.to {
       // Only a client's write shows its end, and without one it would swallow every later incident.
-      let changes = [leadership.terms.last?.from, found.member.flatMap { observations.servers[$0]?.spans.last?.from }]
+      let changes = [leadership.terms.last?.from, found.member.flatMap { tracks.servers[$0]?.spans.last?.from }]
       if changes.contains(where: { $0 ?? end > end }) { return false }
     }
     guard let end = found.window.to else { return true }
-    if let member = found.member, !observations.isStandby(member), let harm = observations.harm(to: member) {
+    if let member = found.member, !conditions.isStandby(member), let harm = conditions.harm(to: member) {
       // A server that has run on since then and now lacks something else has a new problem.
       let isOtherShortage =
         [.faultDiskFull, .faultFileDescriptors, .faultConnectionsExhausted, .serverRefusedWrite].contains(harm.kind)
         && harm.kind != found.evidence.last?.kind && found.isShortage && harm.at > end + Self.lull
       if !isOtherShortage { return true }
     }
-    let age = observations.lastAt.seconds(since: end)
+    let age = log.lastAt.seconds(since: end)
     let isRefusal = found.kind == .poolerFailing || found.kind == .poolExhausted
     guard isRefusal else {
-      return age < Self.lull && found.evidence.count > 2 || age < Slack.step && observations.signOfWrites == nil
+      return age < Self.lull && found.evidence.count > 2 || age < Slack.step && conditions.signOfWrites == nil
     }
-    return (age < Slack.step || observations.goesOn(found.evidence)) && observations.signOfWrites == nil
+    return (age < Slack.step || tracks.goesOn(found.evidence)) && conditions.signOfWrites == nil
   }
 
   /// Failed operations of clients; a mere pause counts only as a part of another problem.
   private func clientOutages() -> [Disturbance] {
-    observations.clients.outages.all.filter { !$0.isBeforeFirstUse && !$0.isAbandoned }.compactMap { outage in
+    conditions.tracks.clients.outages.all.filter { !$0.isBeforeFirstUse && !$0.isAbandoned }.compactMap { outage in
       guard outage.operation == .write || outage.failures.count > 1 && !outage.isByShape else { return nil }
       let evidence = [outage.lastGood] + outage.failures.prefix(4).map(Optional.some) + [outage.firstGood]
       var window = outage.window
-      if observations.isCut(outage) { window.to = outage.failures.last?.at }
+      if silences.isCut(outage) { window.to = outage.failures.last?.at }
       return Disturbance(.client, in: window, by: evidence)
     }
   }
@@ -197,5 +197,5 @@ struct DisturbanceFinder {
 
 extension Observations {
   /// The stretches of all tracks in which something was wrong, in time order.
-  public var disturbances: [Disturbance] { DisturbanceFinder(observations: self).disturbances() }
+  public var disturbances: [Disturbance] { DisturbanceFinder(conditions: conditions).disturbances() }
 }

@@ -9,7 +9,7 @@ extension ReplicaTrouble {
   /// Recovery that takes minutes, unless the member was just copied and has much WAL to replay.
   var longStarts: [Disturbance] {
     let signs: [EventKind] = [.serverRefusedSession, .agentTaskRunning, .recoveryProgress, .serverReadyReadOnly]
-    return (observations.servers[member]?.spans ?? []).compactMap { span in
+    return (tracks.servers[member]?.spans ?? []).compactMap { span in
       guard span.state == .starting, !isInitialising, !isLeader(at: span.from), !isBeingBuilt(at: span.from),
         let last = occurrences.of(signs, member: member, in: span.window).last,
         last.at.seconds(since: span.from) > Self.longestStart

@@ -5,7 +5,7 @@ import Model
 extension ReplicaTrouble {
   /// From the stop of a replica's server or container until it replicates again.
   var downs: [Disturbance] {
-    guard let history = observations.servers[member] else { return [] }
+    guard let history = tracks.servers[member] else { return [] }
     let earlier = [nil] + history.spans.map(Optional.init)
     return zip(history.spans, earlier).compactMap { span, before in
       // If the log begins with a start, only crash recovery shows that the server had failed.
@@ -29,7 +29,7 @@ extension ReplicaTrouble {
       && occurrences.contains(
         .leaderAcquired,
         member: member,
-        in: Window(from: sign.at, to: sign.at + observations.timing.failover)
+        in: Window(from: sign.at, to: sign.at + tracks.timing.failover)
       )
   }
 
@@ -40,7 +40,7 @@ extension ReplicaTrouble {
 
   /// The agent's last line before a silence that ended with a start; nil if there was no silence.
   private func silence(before start: Instant) -> Occurrence? {
-    guard let agent = observations.agents[member] else { return nil }
+    guard let agent = tracks.agents[member] else { return nil }
     // The agent starts some seconds before its server does.
     var end = start
     for sign in agent.signs.upTo(start).reversed() {
@@ -53,17 +53,17 @@ extension ReplicaTrouble {
 
   /// A replica that stopped logging for good, and that its leader or a proxy misses.
   var silences: [Disturbance] {
-    guard observations.isLost(member), let last = observations.agents[member]?.signs.last,
-      !isLeader(at: last.at), observations.serverState(of: member, at: last.at) == .recovery
+    guard conditions.silences.isLost(member), let last = tracks.agents[member]?.signs.last,
+      !isLeader(at: last.at), tracks.serverState(of: member, at: last.at) == .recovery
     else { return [] }
     // Who misses it later may miss one whose log ended earlier.
     let window = Window(from: last.at, to: last.at + ServerTime.lossNoticed)
     let missed = occurrences.of(.replicationSenderStopped, .candidatePeerUnreachable, in: window).first { line in
       line.member != member
-        && (line.kind == .replicationSenderStopped || line[.member].flatMap(observations.directory.canonical) == member)
+        && (line.kind == .replicationSenderStopped || line[.member].flatMap(log.directory.canonical) == member)
     }
     // A check that fails with an answer shows a running agent.
-    let check = observations.proxies.transitions.last { $0.member == member }.flatMap { check in
+    let check = tracks.proxies.transitions.last { $0.member == member }.flatMap { check in
       !check.isUp && window.contains(check.at) && check.by.shows(.checkUnconnected) ? check.by : nil
     }
     return (missed ?? check).map { [trouble(from: last.at, to: nil, by: last, $0)] } ?? []
@@ -72,13 +72,13 @@ extension ReplicaTrouble {
   /// Whether somebody or the agent ordered the stop: for a restart, a copy or a rewind.
   private func isOrdered(at instant: Instant) -> Bool {
     let window = Window(
-      from: instant - observations.timing.retryTimeout,
-      to: instant + observations.timing.retryTimeout
+      from: instant - tracks.timing.retryTimeout,
+      to: instant + tracks.timing.retryTimeout
     )
     let reinit = occurrences.of(
       .operatorRequested,
       .operatorCommand,
-      in: window.widened(bySeconds: observations.timing.slowRound)
+      in: window.widened(bySeconds: tracks.timing.slowRound)
     )
     .contains { [.reinit, .restart].contains($0.action) }
     // A restart to follow a new leader that never ends is trouble all the same.
@@ -104,12 +104,12 @@ extension ReplicaTrouble {
   }
 }
 
-extension Observations {
+extension ClusterTracks {
   /// Whether a standby's trouble follows its `received fast shutdown request`, or the stop of its agent.
   package func isRequestedStop(_ disturbance: Disturbance) -> Bool {
     guard disturbance.kind == .replicaTrouble, let member = disturbance.member else { return false }
     let before = Window(from: disturbance.start - ServerTime.restart, to: disturbance.start + Slack.report)
-    let request = occurrences.last(.serverShutdownRequested, .agentStopping, member: member, in: before)
+    let request = log.occurrences.last(.serverShutdownRequested, .agentStopping, member: member, in: before)
     return request.map { $0.mode != .immediate } ?? false
   }
 }

@@ -27,15 +27,15 @@ extension ReplicaTrouble {
     case .faultDataCorrupt: sign.reason != .page && sign.reason != .other
     case .timelineDiverged where sign.reason == .notInHistory: recovery(after: sign.at) == nil
     case .replicationSlotLost: !sign.isOfLogicalSlot
-    case .replicationAhead: observations.isLastingLead(sign)
+    case .replicationAhead: tracks.isLastingLead(sign)
     case .replicationWALMissing:
-      !observations.isOvercome(sign)
+      !tracks.isOvercome(sign)
         || !occurrences.contains(
           .recoveryRestored,
           member: member,
           in: Window(from: sign.at, to: sign.at + ServerTime.archiveRetry)
         )
-    default: !observations.isOvercome(sign)
+    default: !tracks.isOvercome(sign)
     }
   }
 
@@ -43,7 +43,7 @@ extension ReplicaTrouble {
   private func patience(with sign: Occurrence) -> Double {
     switch sign.kind {
     case .cloneFailed: ServerTime.start
-    case .serverStartFailed: observations.timing.lateRound
+    case .serverStartFailed: tracks.timing.lateRound
     default: ServerTime.streamRetry
     }
   }
@@ -52,9 +52,9 @@ extension ReplicaTrouble {
   ///
   /// One that is fed from the archive waits, too, but at one position after the other.
   var standstills: [Disturbance] {
-    let stream = observations.replication[member]?.streams.last
+    let stream = tracks.replication[member]?.streams.last
     guard stream.map({ $0.to != nil }) ?? true else { return [] }
-    let since = Window(from: stream?.to ?? observations.firstAt, to: nil)
+    let since = Window(from: stream?.to ?? log.firstAt, to: nil)
     // Patroni compares the timelines in every round, but only a member on an older one is stuck.
     let own = occurrences.last(.timelineLocal, member: member)?.integer(.timeline) ?? .max
     let isBehind = own < occurrences.last(.timelineOfLeader, member: member)?.integer(.timeline) ?? 0
@@ -63,8 +63,8 @@ extension ReplicaTrouble {
     return kinds.compactMap { kind in
       let tries = occurrences.of(kind, member: member, in: since)
       guard let first = tries.first, let last = tries.last, last.at.seconds(since: first.at) >= ServerTime.standstill,
-        observations.goesOn(tries), tries.allSatisfy({ $0[.lsn] == first[.lsn] }), !isLeader(at: first.at),
-        let leader = observations.leadership.leader(at: first.at), isWorking(leader, after: first)
+        tracks.goesOn(tries), tries.allSatisfy({ $0[.lsn] == first[.lsn] }), !isLeader(at: first.at),
+        let leader = tracks.leadership.leader(at: first.at), isWorking(leader, after: first)
       else { return nil }
       return trouble(from: first.at, to: nil, by: first, last)
     }
@@ -80,14 +80,14 @@ extension ReplicaTrouble {
     var result: [Disturbance] = []
     for failure in signs where !isLeader(at: failure.at) {
       if let last = result.last, last.window.contains(failure.at) { continue }
-      guard let leader = observations.leadership.leader(at: failure.at), isWorking(leader, after: failure)
+      guard let leader = tracks.leadership.leader(at: failure.at), isWorking(leader, after: failure)
       else { continue }
       let end = recovery(after: failure.at)
       // A stream that times out had been dead for long before.
       let isLong =
-        (end ?? observations.lastAt).seconds(since: failure.at) > Self.patience || hasTimedOut(failure, on: leader)
+        (end ?? log.lastAt).seconds(since: failure.at) > Self.patience || hasTimedOut(failure, on: leader)
       guard isLong, !isBeingBuilt(at: failure.at) else { continue }
-      let pause = observations.standstill(endedBy: failure)
+      let pause = tracks.standstill(endedBy: failure)
       result.append(trouble(from: pause?.last.at ?? failure.at, to: end, by: pause?.last, failure))
     }
     return result
@@ -96,16 +96,16 @@ extension ReplicaTrouble {
   private func hasTimedOut(_ failure: Occurrence, on leader: String) -> Bool {
     let around = Window(from: failure.at, to: failure.at).widened(bySeconds: ServerTime.streamTrial)
     return failure.kind != .replicationConnectFailed && failure.reason == .timeout
-      && observations.episode(.lostStandby, of: leader, in: around)?.because(.timeout) != nil
+      && tracks.episode(.lostStandby, of: leader, in: around)?.because(.timeout) != nil
   }
 
   /// A stream that broke while the leader was in trouble, and stays broken although a primary has long been back.
   var leftBehind: [Disturbance] {
-    guard let broken = MemberAtEnd(member, in: observations).replication, broken.state == .broken,
-      let leader = observations.leadership.terms.last?.member, leader != member,
-      let primary = observations.servers[leader]?.writableSpans.last, primary.to == nil, primary.from > broken.from,
-      observations.agents[member]?.lastSign(upTo: observations.lastAt)?.at ?? primary.from > primary.from
-        + observations.timing.ttl
+    guard let broken = MemberAtEnd(member, in: conditions).replication, broken.state == .broken,
+      let leader = tracks.leadership.terms.last?.member, leader != member,
+      let primary = tracks.servers[leader]?.writableSpans.last, primary.to == nil, primary.from > broken.from,
+      tracks.agents[member]?.lastSign(upTo: log.lastAt)?.at ?? primary.from > primary.from
+        + tracks.timing.ttl
     else { return [] }
     return [trouble(from: primary.from, to: nil, by: broken.began)]
   }

@@ -1,11 +1,11 @@
 import Model
 
 /// Finds the trouble of one member while it is not the leader.
-struct ReplicaTrouble {
+struct ReplicaTrouble: ReadsConditions {
   let member: String
-  let observations: Observations
+  let conditions: Conditions
 
-  var occurrences: Occurrences { observations.occurrences }
+  var occurrences: Occurrences { log.occurrences }
 
   /// All of it; what overlaps is one trouble.
   var all: [Disturbance] {
@@ -28,66 +28,66 @@ struct ReplicaTrouble {
 
   /// Whether the member held the lock, or was the last known primary if the log has no leader.
   func isLeader(at instant: Instant) -> Bool {
-    guard observations.leadership.terms.isEmpty else { return observations.leadership.leader(at: instant) == member }
-    let past = observations.servers[member]?.spans.within(Window(from: Window.always.from, to: instant))
+    guard tracks.leadership.terms.isEmpty else { return tracks.leadership.leader(at: instant) == member }
+    let past = tracks.servers[member]?.spans.within(Window(from: Window.always.from, to: instant))
     return past?.last { [.primary, .recovery].contains($0.state) }?.state == .primary
   }
 
   /// Whether the cluster is only being initialised, so that failures are no replica trouble.
   var isInitialising: Bool {
-    observations.leadership.terms.isEmpty
+    tracks.leadership.terms.isEmpty
       && (occurrences.contains(.bootstrapStarted, .bootstrapFailed, .bootstrapWaiting)
-        || DisturbanceFinder(observations: observations).bootstrapFailure != nil)
+        || DisturbanceFinder(conditions: conditions).bootstrapFailure != nil)
   }
 
   /// When the member replicates again, or leads; nil if it never does.
   func recovery(after instant: Instant) -> Instant? {
-    let stream = observations.replication[member]?.lastingStream(after: instant)
-    let leads = observations.servers[member]?.writableSpans.first(after: instant)?.from
+    let stream = tracks.replication[member]?.lastingStream(after: instant)
+    let leads = tracks.servers[member]?.writableSpans.first(after: instant)?.from
     if let found = [stream, leads].compactMap({ $0 }).min() { return found }
-    guard observations.servers[member]?.hasServerLog == false, !observations.showsReplication(of: member) else {
+    guard tracks.servers[member]?.hasServerLog == false, !conditions.showsReplication(of: member) else {
       return nil
     }
-    return observations.agents[member]?.heartbeats.first(after: instant)?.at
+    return tracks.agents[member]?.heartbeats.first(after: instant)?.at
   }
 
   /// Whether the member is being built: its data was copied, and it never replicated before.
   func isBeingBuilt(at instant: Instant) -> Bool {
     let before = Window(from: instant - ServerTime.start, to: instant)
-    return observations.replication[member]?.streams.contains { $0.from < instant } != true
+    return tracks.replication[member]?.streams.contains { $0.from < instant } != true
       && occurrences.contains(.cloneStarted, .cloneSucceeded, member: member, in: before)
   }
 
   /// Whether the leader kept working after a line, so that the trouble is the replica's.
   func isWorking(_ leader: String, after trouble: Occurrence) -> Bool {
-    observations.isLogging(leader) ? isSeenWorking(leader, after: trouble) : isNamedByOthers(leader, from: trouble.at)
+    tracks.isLogging(leader) ? isSeenWorking(leader, after: trouble) : isNamedByOthers(leader, from: trouble.at)
   }
 
   private func isSeenWorking(_ leader: String, after trouble: Occurrence) -> Bool {
-    guard let history = observations.servers[leader] else { return false }
+    guard let history = tracks.servers[leader] else { return false }
     let start = trouble.at
-    let end = min(start + Self.patience, observations.lastAt)
+    let end = min(start + Self.patience, log.lastAt)
     let span = Window(from: start - Slack.step, to: end)
-    let soon = Window(from: start, to: start + observations.timing.ttl)
-    let isStandby = observations.leadership.terms.last(upTo: start)?.isStandbyLeader == true
+    let soon = Window(from: start, to: start + tracks.timing.ttl)
+    let isStandby = tracks.leadership.terms.last(upTo: start)?.isStandbyLeader == true
     return isKept(in: span) && (history.state(at: start).isWritable || isStandby)
       && history.spans.within(span).allSatisfy(\.state.isWritable)
-      && observations.agents[leader]?.heartbeats.within(soon).contains { beat in
+      && tracks.agents[leader]?.heartbeats.within(soon).contains { beat in
         let age = beat.at.seconds(since: start)
-        return age < observations.timing.ttl && age > observations.clockDoubt(between: beat, trouble)
+        return age < tracks.timing.ttl && age > tracks.clockDoubt(between: beat, trouble)
       } == true
   }
 
   /// If the leader's own log is missing, it kept working if others still named it when its lock would have expired.
   private func isNamedByOthers(_ leader: String, from start: Instant) -> Bool {
-    let end = start + observations.timing.ttl + observations.timing.retryTimeout
+    let end = start + tracks.timing.ttl + tracks.timing.retryTimeout
     let next = occurrences.first(.agentHeartbeat, .agentLockOwner, in: Window(from: end, to: nil))
     return isKept(in: Window(from: start - Slack.step, to: end))
-      && next?[.leader].flatMap(observations.directory.canonical) == leader
+      && next?[.leader].flatMap(log.directory.canonical) == leader
   }
 
   private func isKept(in span: Window) -> Bool {
-    !observations.leadership.terms.within(span).contains { $0.from > span.from && $0.beginning != .found }
+    !tracks.leadership.terms.within(span).contains { $0.from > span.from && $0.beginning != .found }
   }
 
   /// A shorter break of the stream is no trouble, in seconds.

@@ -40,16 +40,16 @@ package struct ChainReader {
     programs: [(source: SourceID, component: Component)],
     earlier: Chain?
   ) {
-    let states = observations.store.members.tracks.mapValues { spans -> Chain.Health in
+    let states = observations.tracks.store.members.tracks.mapValues { spans -> Chain.Health in
       spans.last?.state == .down ? .broken : spans.last?.state == .running ? .working : .unknown
     }
     storeStates = states.merging(earlier?.storeStates ?? [:]) { own, _ in own }
     (self.observations, self.writes, self.end, self.cluster) = (observations, writes, end, cluster)
-    self.programs = programs.filter { !observations.foreignServices.contains(observations.name(of: $0.source)) }
+    self.programs = programs.filter { !observations.log.foreignServices.contains(observations.log.name(of: $0.source)) }
   }
 
   package var chain: Chain {
-    let between = observations.poolers.members.isEmpty ? [pooler, proxy] : [proxy, pooler]
+    let between = observations.tracks.poolers.members.isEmpty ? [pooler, proxy] : [proxy, pooler]
     return Chain(
       way: ([client] + between).compactMap(\.self),
       members: cluster.members.map(part).sorted { $0.name < $1.name },
@@ -61,28 +61,34 @@ package struct ChainReader {
   // MARK: - The way to the primary
 
   private var client: Chain.Part? {
-    let clients = observations.clients
+    let clients = observations.tracks.clients
     let lines = [clients.writesSucceeded.last, clients.writesFailed.last].compactMap(\.self)
     let others = clients.outsiders.clients.filter { $0.value.use != .unrelated }.keys
-    let names = Set((lines.map(\.source) + others).map(observations.name))
+    let names = Set((lines.map(\.source) + others).map(observations.log.name))
     guard !names.isEmpty else { return nil }
-    let isWriting = clients.writesSucceeded.last.map { observations.lastAt <= $0.at + clients.longestPause } ?? false
+    let isWriting =
+      clients.writesSucceeded.last.map { observations.log.lastAt <= $0.at + clients.longestPause } ?? false
     return Chain.Part(
-      name: observations.sources.count > 1 ? names.only ?? "clients" : "clients",
+      name: observations.log.sources.count > 1 ? names.only ?? "clients" : "clients",
       health: writes.atEnd == .fail ? .broken : end.doWritesWork && isWriting ? .working : .unknown
     )
   }
 
   private var pooler: Chain.Part? {
-    let poolers = observations.poolers
+    let poolers = observations.tracks.poolers
     let isDown = poolers.downs.contains { $0.window.to == nil && poolers.members[$0.by.source] == nil }
-    let refuses = observations.poolerRefusal ?? observations.poolerWithoutServer != nil
-    return part(.pooler, .pooler, isBroken: isDown || refuses || observations.openPause != nil, isBack: false)
+    let refuses = observations.conditions.poolerRefusal ?? observations.conditions.poolerWithoutServer != nil
+    return part(
+      .pooler,
+      .pooler,
+      isBroken: isDown || refuses || observations.conditions.openPause != nil,
+      isBack: false
+    )
   }
 
   private var proxy: Chain.Part? {
-    let proxies = observations.proxies
-    let isClosed = proxies.withoutServer.contains { $0.window.to == nil } || observations.proxyRefusal != nil
+    let proxies = observations.tracks.proxies
+    let isClosed = proxies.withoutServer.contains { $0.window.to == nil } || observations.conditions.proxyRefusal != nil
     let outage = writes.outages.last.flatMap { $0.window.to == nil ? $0.window : nil }
     let leader = end.members.first { $0.part == .leader }?.name
     let last = outage.flatMap { proxies.transitions.within($0).last { proxies.isForWrites($0, to: leader ?? "") } }
@@ -94,7 +100,7 @@ package struct ChainReader {
     guard let name = programs.first(where: { $0.component.role == role })?.component.name else { return nil }
     let isBroken =
       isBroken || writes.breaks.contains { $0.link == link && $0.window.to == nil }
-      || observations.lostEntrance(role) != nil
+      || observations.conditions.lostEntrance(role) != nil
     return Chain.Part(name: name, health: isBroken ? .broken : end.doWritesWork || isBack ? .working : .unknown)
   }
 
@@ -141,13 +147,15 @@ package struct ChainReader {
 
   // MARK: - The DCS
 
-  private var cutOff: [String] { observations.storeAtEnd.cutOff.filter { !observations.end(of: $0).isAgentGone } }
+  private var cutOff: [String] {
+    observations.conditions.storeAtEnd.cutOff.filter { !observations.conditions.end(of: $0).isAgentGone }
+  }
 
   private var store: [Chain.Part] {
-    let history = observations.store
+    let history = observations.tracks.store
     let lacksQuorum = history.withoutQuorum.contains { $0.window.to == nil }
-    let refuses = observations.storeAtEnd.refusal != nil
-    let names = programs.filter { $0.component.role == .dcs }.map { observations.name(of: $0.source) }
+    let refuses = observations.conditions.storeAtEnd.refusal != nil
+    let names = programs.filter { $0.component.role == .dcs }.map { observations.log.name(of: $0.source) }
     // A member is only presumed to run, which failing requests put into doubt.
     let presumed: Chain.Health = cutOff.isEmpty && !lacksQuorum ? .working : .unknown
     let members = Set(names).union(history.members.tracks.keys).sorted().map { name in

@@ -2,21 +2,21 @@ import Algorithms
 public import Model
 
 /// Describes the cluster at the beginning and at the end of the log.
-struct ClusterReader {
-  let observations: Observations
+struct ClusterReader: ReadsConditions {
+  let conditions: Conditions
 
   /// The name of the DCS whose log is there.
   let store: String?
 
   func cluster() -> Cluster {
-    let identity = observations.occurrences.last(.clusterListed)
-    let scope = observations.occurrences.of(.operatorCommand, .clusterListed).compactMap { $0[.scope] }.first
+    let identity = log.occurrences.last(.clusterListed)
+    let scope = log.occurrences.of(.operatorCommand, .clusterListed).compactMap { $0[.scope] }.first
     return Cluster(
-      name: scope ?? observations.configuration.scope,
+      name: scope ?? log.configuration.scope,
       systemIdentifier: identity?[.systemID],
-      dcs: store ?? observations.store.nameByAgents ?? observations.store.nameByLosses,
-      members: observations.directory.members.filter { Unnamed.name($0) != nil }.map(member),
-      primaryAtStart: Unnamed.name(observations.leadership.terms.first?.member),
+      dcs: store ?? tracks.store.nameByAgents ?? tracks.store.nameByLosses,
+      members: log.directory.members.filter { Unnamed.name($0) != nil }.map(member),
+      primaryAtStart: Unnamed.name(tracks.leadership.terms.first?.member),
       primaryAtEnd: primaryAtEnd,
       timelineAtStart: timelineAtStart,
       timelineAtEnd: timelineAtEnd
@@ -24,15 +24,15 @@ struct ClusterReader {
   }
 
   private var primaryAtEnd: String? {
-    guard let term = observations.leadership.terms.last, let member = Unnamed.name(term.member),
-      !observations.isLongUnseen(member)
+    guard let term = tracks.leadership.terms.last, let member = Unnamed.name(term.member),
+      !silences.isLongUnseen(member)
     else { return nil }
-    guard let history = observations.servers[member], history.hasServerLog else {
-      guard term.ended == nil, observations.end(of: member).state != .stopped else { return nil }
+    guard let history = tracks.servers[member], history.hasServerLog else {
+      guard term.ended == nil, conditions.end(of: member).state != .stopped else { return nil }
       // What others last read in the lock expires with it.
-      let age = observations.lock.shown.last?.to.map { observations.lastAt.seconds(since: $0) } ?? 0
-      let isCurrent = age <= observations.timing.failover || observations.listing?.leader == member
-      return observations.isHeard(member) || !observations.isLockFree && isCurrent ? member : nil
+      let age = tracks.lock.shown.last?.to.map { log.lastAt.seconds(since: $0) } ?? 0
+      let isCurrent = age <= tracks.timing.failover || conditions.listing?.leader == member
+      return log.isHeard(member) || !tracks.isLockFree && isCurrent ? member : nil
     }
     return history.finalState.isWritable ? member : nil
   }
@@ -42,19 +42,19 @@ struct ClusterReader {
   }
 
   private var timelineAtEnd: Int? {
-    let selected = primaryAtEnd.flatMap { observations.occurrences.last(.timelineSelected, member: $0) }
-    let reported = observations.occurrences.last(.timelineOfLeader)?.integer(.timeline)
+    let selected = primaryAtEnd.flatMap { log.occurrences.last(.timelineSelected, member: $0) }
+    let reported = log.occurrences.last(.timelineOfLeader)?.integer(.timeline)
     let known = (timelines(of: nil).map { $0.integer(.timeline) } + [reported]).compactMap { $0 }
     return selected?.integer(.timeline) ?? known.max()
   }
 
   private func timelines(of member: String?) -> [Occurrence] {
-    observations.occurrences.of(.timelineSelected, .replicationStreaming, .clusterMemberListed, member: member)
+    log.occurrences.of(.timelineSelected, .replicationStreaming, .clusterMemberListed, member: member)
       .filter { line in
         guard line.integer(.timeline) != nil else { return false }
         guard line.kind == .replicationStreaming, let member = line.member else { return true }
         // A stream that failed at once shows the timeline that the member wanted, not the one that it is on.
-        return observations.replication[member]?.lastingStream(after: line.at) == line.at
+        return tracks.replication[member]?.lastingStream(after: line.at) == line.at
       }
   }
 
@@ -63,32 +63,32 @@ struct ClusterReader {
   private func member(_ name: String) -> Member {
     Member(
       name: name,
-      aliases: observations.directory.aliases(of: name),
+      aliases: log.directory.aliases(of: name),
       roleAtStart: roleAtStart(of: name),
       roleAtEnd: roleAtEnd(of: name),
-      stateAtEnd: observations.end(of: name).state,
+      stateAtEnd: conditions.end(of: name).state,
       timelineAtEnd: timelineAtEnd(of: name)
     )
   }
 
   private func roleAtStart(of name: String) -> MemberRole {
-    guard let term = observations.leadership.terms.first else { return .unknown }
+    guard let term = tracks.leadership.terms.first else { return .unknown }
     if term.member == name, term.beginning == .found { return term.isStandbyLeader ? .standbyLeader : .leader }
-    if let beat = observations.agents[name]?.heartbeats.first, let role = MemberRole(rawValue: beat[.role] ?? "") {
+    if let beat = tracks.agents[name]?.heartbeats.first, let role = MemberRole(rawValue: beat[.role] ?? "") {
       return role
     }
     return term.member == name ? .leader : .replica
   }
 
   private func roleAtEnd(of name: String) -> MemberRole {
-    let listed = observations.occurrences.last(.clusterMemberListed, member: name)
-    let changed = observations.servers[name]?.spans.last?.from ?? observations.firstAt
+    let listed = log.occurrences.last(.clusterMemberListed, member: name)
+    let changed = tracks.servers[name]?.spans.last?.from ?? log.firstAt
     if let listed, listed.at >= changed, let role = MemberRole(rawValue: listed[.role] ?? "") { return role }
-    guard let term = observations.leadership.terms.last else { return .unknown }
+    guard let term = tracks.leadership.terms.last else { return .unknown }
     if term.member == name {
       return primaryAtEnd == name || term.ended == nil ? (term.isStandbyLeader ? .standbyLeader : .leader) : .unknown
     }
-    if [.down, .primary].contains(observations.servers[name]?.finalState) { return .unknown }
+    if [.down, .primary].contains(tracks.servers[name]?.finalState) { return .unknown }
     return .replica
   }
 
@@ -98,5 +98,5 @@ struct ClusterReader {
 }
 
 extension Observations {
-  public func cluster(store: String?) -> Cluster { ClusterReader(observations: self, store: store).cluster() }
+  public func cluster(store: String?) -> Cluster { ClusterReader(conditions: conditions, store: store).cluster() }
 }

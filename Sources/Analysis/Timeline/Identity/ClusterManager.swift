@@ -41,8 +41,3 @@ public enum ClusterManager: CaseIterable, Hashable, Sendable {
   /// Whether the primary is who holds a lock in a DCS, which expires.
   public var hasLock: Bool { self == .patroni }
 }
-
-extension Observations {
-  /// The name of the program that looks after the servers, for a sentence.
-  public var agentName: String { manager.agent }
-}

@@ -1,6 +1,6 @@
 public import Model
 
-extension Observations {
+extension IdentifiedLog {
   /// What Docker has told about the container of a member, a source or a host.
   public func knownContainer(of name: String) -> ContainerFacts? {
     let source = directory.source(of: name).flatMap { sources[$0]?.name } ?? name

@@ -1,7 +1,7 @@
 package import Model
 
 /// Names that lines give in passing, and that only commands need.
-extension Observations {
+extension IdentifiedLog {
   private static let searchedLines = 20
 
   /// The cluster's name in the members' answers and in Patroni's keys, if they agree; a DCS may serve other clusters, too.

@@ -73,19 +73,19 @@ public struct AgentHistory: Sendable {
   }
 }
 
-extension Observations {
+extension ClusterTracks {
   /// The last round in which another member read the leader's name in the lock.
   public func lastFollowing(of leader: String, in window: Window) -> Occurrence? {
     let follows = Sign(.agentHeartbeat) {
-      $0.member ?? leader != leader && $0[.leader].flatMap(self.directory.canonical) == leader
+      $0.member ?? leader != leader && $0[.leader].flatMap(self.log.directory.canonical) == leader
     }
-    return occurrences.last(follows, member: nil, in: window)
+    return log.occurrences.last(follows, member: nil, in: window)
   }
 
   /// The most frequent time between two heartbeats, to the second: the DCS may trigger an earlier loop at any time.
   public var usualBeats: (seconds: Double, lines: [Occurrence])? {
     var gaps: [Int: [(seconds: Double, from: Occurrence, to: Occurrence)]] = [:]
-    for member in directory.members {
+    for member in log.directory.members {
       guard let beats = agents[member]?.heartbeats, beats.count >= 4 else { continue }
       // Heartbeats that were folded into this one are missing before it.
       for (before, beat) in beats.adjacentPairs() where beat.folded == nil {
@@ -97,5 +97,13 @@ extension Observations {
     let usual = gaps.max { ($0.value.count, $0.key) < ($1.value.count, $1.key) }?.value
     guard let usual, usual.count >= 3, let middle = usual.map(\.seconds).median else { return nil }
     return usual.first { $0.seconds == middle }.map { ($0.seconds, [$0.from, $0.to]) }
+  }
+
+  /// Whether the service manager has started a killed agent again within a round.
+  func isRestarted(after kill: Occurrence) -> Bool {
+    let soon = Window(from: kill.at, to: kill.at + timing.round)
+    return log.occurrences.of(.runtimeStateChanged, member: kill.member, in: soon).contains { line in
+      line.isOfAgentUnit && [.starting, .started].contains(line.state)
+    }
   }
 }

@@ -1,6 +1,6 @@
 package import Model
 
-extension Observations {
+extension ClusterTracks {
   /// The one state of a leader's server throughout a time; without its own log, its standbys' streams stand in.
   package func server(ofLeader leader: String, throughout window: Window) -> MemberEnd.Server? {
     if isLogging(leader), let history = servers[leader] {
@@ -11,12 +11,12 @@ extension Observations {
       if isJustCutOff(leader, since: window.from) { return .unresponsive }
     }
     let around = window.widened(bySeconds: Slack.client)
-    let standbys = directory.members.filter { $0 != leader }.map {
+    let standbys = log.directory.members.filter { $0 != leader }.map {
       (name: $0, breaks: replication[$0]?.breaks.within(around) ?? [])
     }
     let isMissed = standbys.flatMap(\.breaks).contains { line in
       [.replicationBroken, .replicationConnectFailed].contains(line.kind)
-        && line[.host].map { directory.canonical($0) == leader } ?? true
+        && line[.host].map { log.directory.canonical($0) == leader } ?? true
     }
     if isMissed, !isLogging(leader) { return .unresponsive }
     let isFollowed = standbys.contains { $0.breaks.isEmpty && servers[$0.name]?.hasServerLog == true }
@@ -27,13 +27,13 @@ extension Observations {
   package func isUpstreamLost(around check: Instant) -> Bool {
     let window = Window(from: check - ProxyTime.checks, to: check + ProxyTime.checks)
     let kinds: [EventKind] = [.replicationBroken, .replicationConnectFailed, .replicationTerminated]
-    return occurrences.of(kinds, in: window).contains { $0.role == .server && !$0.isSaidByUpstream }
+    return log.occurrences.of(kinds, in: window).contains { $0.role == .server && !$0.isSaidByUpstream }
   }
 
   /// Whether the leader's requests to the DCS have failed since an instant, while a standby still reads the lock.
   private func isJustCutOff(_ leader: String, since start: Instant) -> Bool {
     let since = Window(from: start + Slack.stamp, to: nil)
-    return occurrences.contains(.dcsUnreachable, member: leader, in: since)
+    return log.occurrences.contains(.dcsUnreachable, member: leader, in: since)
       && agents[leader]?.lastLead(in: since) == nil
       && lastFollowing(of: leader, in: since) != nil
   }

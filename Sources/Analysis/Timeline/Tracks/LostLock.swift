@@ -46,10 +46,20 @@ extension Occurrences {
   }
 }
 
-extension Observations {
+extension ClusterTracks {
   /// The lost lock for which a leader steps down.
   public func lostLock(before step: Occurrence) -> LostLock? {
-    occurrences.last(.leaderRenewFailed, member: step.member, in: Window(from: step.at - timing.failover, to: step.at))
-      .flatMap { LostLock(at: $0, in: occurrences, timing: timing) }
+    log.occurrences.last(
+      .leaderRenewFailed,
+      member: step.member,
+      in: Window(from: step.at - timing.failover, to: step.at)
+    )
+    .flatMap { LostLock(at: $0, in: log.occurrences, timing: timing) }
+  }
+
+  /// Whether the last word on the lock is that it is free; a primary may still run without its agent.
+  public var isLockFree: Bool {
+    guard lock.last == .free, let line = lock.spans.last?.latest else { return false }
+    return line.reason != .lostRace && log.lastAt.seconds(since: line.at) <= timing.ttl
   }
 }

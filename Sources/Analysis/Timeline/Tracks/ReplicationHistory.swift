@@ -54,7 +54,7 @@ public struct ReplicationHistory: Sendable {
   public var lastBreak: Occurrence? { breaks.last { $0.kind != .runtimeExited } }
 }
 
-extension Observations {
+extension ClusterTracks {
   /// Where the new primary stopped or its stream broke, and a line in which the old one still worked well after that.
   package func unreplicatedLead(before change: LeadershipChange) -> (broken: Occurrence, work: Occurrence)? {
     let (old, new) = (change.oldPrimary, change.newPrimary)
@@ -68,7 +68,7 @@ extension Observations {
     let isKilled =
       agents[new]?.silence(reaching: work.at) != nil
       && agents[new]?.starts.after(work.at).upTo(change.acquiredAt).isEmpty == false
-    guard let broken = stream ?? stop ?? (isKilled ? lastSign(of: new, upTo: work.at) : nil),
+    guard let broken = stream ?? stop ?? (isKilled ? log.lastSign(of: new, upTo: work.at) : nil),
       work.earliest > broken.latest + Slack.report
     else { return nil }
     // A later stream may have come from another standby, which had no more.
@@ -85,6 +85,15 @@ extension Observations {
   }
 
   package func hasStartedStream(on member: String, in window: Window) -> Bool {
-    occurrences.contains(.replicationStreaming, member: member, in: window)
+    log.occurrences.contains(.replicationStreaming, member: member, in: window)
+  }
+
+  /// The last synchronous standbys that the leader named before it was lost.
+  public func synchronousStandbys(upTo loss: Instant) -> [String]? {
+    let last = log.occurrences.last(.replicationSyncChanged, in: .upTo(loss))
+    if let last, last.reason == .removed || last.reason == .narrowed && last[.members] == nil { return [] }
+    guard let last, last.reason != .disabled, let members = last[.members] else { return nil }
+    let names = members.split { ", '\"[]".contains($0) }.map(String.init)
+    return names.isEmpty || names == ["*"] ? nil : names
   }
 }

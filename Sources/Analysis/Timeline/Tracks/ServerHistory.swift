@@ -138,7 +138,7 @@ public struct ServerHistory: Sendable {
 
 }
 
-extension Observations {
+extension ClusterTracks {
   /// Whether a line about a stopped server only shows that its data was copied, rewound or restored since it last ran.
   public func isOfNewData(_ line: Occurrence) -> Bool {
     guard [.serverWasInterrupted, .serverCrashRecovery, .agentServerDown].contains(line.kind), let member = line.member
@@ -146,11 +146,11 @@ extension Observations {
     if line.kind == .serverWasInterrupted, line.statedRole != .replica {
       // A base backup looks like a crashed server, and only the next line tells them apart.
       let soon = Window(from: line.at, to: line.at + ServerTime.dataSync)
-      let next = occurrences.of(.recoveryStarted, .serverStartFailed, .serverStarting, member: member, in: soon)
+      let next = log.occurrences.of(.recoveryStarted, .serverStartFailed, .serverStarting, member: member, in: soon)
       if next.first(where: { $0.index > line.index })?.reason == .backup { return true }
     }
     let kinds: [EventKind] = [.rewindSucceeded, .cloneSucceeded, .serverReady, .serverReadyReadOnly, .agentHeartbeat]
-    let last = occurrences.last(kinds, member: member, in: .upTo(line.at))
+    let last = log.occurrences.last(kinds, member: member, in: .upTo(line.at))
     return last?.kind == .rewindSucceeded || last?.kind == .cloneSucceeded
   }
 }

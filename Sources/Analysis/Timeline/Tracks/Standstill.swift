@@ -32,11 +32,11 @@ public struct Standstill {
   }
 }
 
-extension Observations {
+extension ClusterTracks {
   /// The pauses after a heartbeat at whose end the agent notices that its round is late, or its server a dead stream.
   package func standstills(of member: String) -> [Standstill] {
     guard let agent = agents[member], agent.isRegular else { return [] }
-    return occurrences.of([.agentSlow, .replicationReceiverStopped], member: member).compactMap { late in
+    return log.occurrences.of([.agentSlow, .replicationReceiverStopped], member: member).compactMap { late in
       if late.kind == .replicationReceiverStopped { return standstill(endedBy: late) }
       let waking = agent.signs.within(Window(from: late.at - Slack.peer, to: late.at))
       guard let last = agent.signs[..<waking.startIndex].last(where: \.hasOwnTime), last.kind == .agentHeartbeat,
@@ -62,10 +62,10 @@ extension Observations {
 
   /// Whether a leader failed to renew its lock after a pause; its late loop shows that no lines are missing there.
   public func hasLostLockInStandstill(_ member: String, in window: Window) -> Bool {
-    guard let failure = occurrences.first(.leaderRenewFailed, member: member, in: window),
-      let standstill = Standstill(before: failure, in: occurrences, timing: timing)
+    guard let failure = log.occurrences.first(.leaderRenewFailed, member: member, in: window),
+      let standstill = Standstill(before: failure, in: log.occurrences, timing: timing)
     else { return false }
     let waking = Window(from: standstill.silence.from, to: failure.at + timing.lateRound)
-    return occurrences.contains(.agentSlow, member: member, in: waking)
+    return log.occurrences.contains(.agentSlow, member: member, in: waking)
   }
 }

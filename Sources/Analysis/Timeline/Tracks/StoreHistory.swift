@@ -241,11 +241,11 @@ public struct StoreHistory: Sendable {
   }
 }
 
-extension Observations {
+extension ClusterTracks {
   /// The member's own time without the DCS; if its log is missing, what another member saw.
   public func storeOutage(of member: String, in span: Window) -> (member: String, window: Window, by: Occurrence)? {
     let own = store.unreachable(for: member, in: span).first
-    guard own == nil, !isHeard(member) else { return own }
+    guard own == nil, !log.isHeard(member) else { return own }
     // A member that had been cut off for long says nothing about the leader's contact.
     return store.unreachable.first {
       $0.window.overlaps(span) && $0.window.from > span.from - timing.ttl && !missesOnlyHost(of: member, $0)
@@ -255,16 +255,16 @@ extension Observations {
   /// Whether another agent failed only at the DCS member on this member's host, and then went on.
   package func missesOnlyHost(of member: String?, _ cut: StoreHistory.Unreachable) -> Bool {
     guard let member, cut.member != member, cut.window.to != nil else { return false }
-    let hosts = occurrences.of(.dcsUnreachable, member: cut.member, in: cut.window).compactMap { $0[.host] }
-    return !hosts.isEmpty && hosts.allSatisfy { directory.canonical($0) == member }
+    let hosts = log.occurrences.of(.dcsUnreachable, member: cut.member, in: cut.window).compactMap { $0[.host] }
+    return !hosts.isEmpty && hosts.allSatisfy { log.directory.canonical($0) == member }
   }
 
   /// The loss of the DCS member on a database member's host at about an instant: both went with that host.
   package func lostDCSMember(beside member: String, at instant: Instant) -> LostStoreMember? {
     // Without its own log, a member may be missed only when its lock runs out.
-    let before = Slack.report + (isHeard(member) ? 0 : timing.ttl)
+    let before = Slack.report + (log.isHeard(member) ? 0 : timing.ttl)
     let near = Window(from: instant - before, to: instant + timing.round + StoreTime.lossNoticed)
-    return store.absences.first { near.contains($0.by.at) && directory.canonical($0.name) == member }
+    return store.absences.first { near.contains($0.by.at) && log.directory.canonical($0.name) == member }
   }
 
   /// Whether the log of the DCS covers a span and shows that it kept its leader and its members.
@@ -275,11 +275,11 @@ extension Observations {
       && store.storeSources.contains { source in
         let times = coverage.times(of: source)
         // A log that begins in the trouble, as after --tail, lacks the loss of the leader.
-        return times.first ?? lastAt <= span.from + Horizon.calm && times.contains(where: span.contains)
+        return times.first ?? log.lastAt <= span.from + Horizon.calm && times.contains(where: span.contains)
       }
   }
 
-  public func storeFailure(at loss: Occurrence) -> Occurrence? { occurrences.storeFailure(at: loss) }
+  public func storeFailure(at loss: Occurrence) -> Occurrence? { log.occurrences.storeFailure(at: loss) }
 
   /// That error as a sentence.
   public func lastWords(at loss: Occurrence) -> String? {

@@ -2,16 +2,16 @@ import Algorithms
 import Model
 
 /// Decides whether a trouble lasts when the log ends.
-struct TroubleEnds {
-  private let observations: Observations
+struct TroubleEnds: ReadsSilences {
+  let silences: Silences
   /// The last line with a rule's `until`, by the rule and the name of the source.
   private var stated: [[String]: Occurrence] = [:]
 
-  init(_ observations: Observations, among lines: [Occurrence]) {
-    self.observations = observations
+  init(_ silences: Silences, among lines: [Occurrence]) {
+    self.silences = silences
     for line in lines {
       for match in line.event.matches where match.part == .end {
-        stated[[match.rule.id, observations.name(of: line.source)]] = line
+        stated[[match.rule.id, silences.log.name(of: line.source)]] = line
       }
     }
   }
@@ -25,14 +25,14 @@ struct TroubleEnds {
     }
     let work = lastWork(of: answer.breaks ?? episode.component.role.part, in: episode)
     let isRestarted =
-      lines.last.map { observations.undated.lastStart(of: $0.source)?.arrival ?? -1 > $0.arrival } ?? false
+      lines.last.map { log.undated.lastStart(of: $0.source)?.arrival ?? -1 > $0.arrival } ?? false
     let isWorking = follows(work) || isRestarted && answer.breaks == .route
     (episode.isUnrelieved, episode.pace) = (work == nil, pace(of: lines))
     // In a loop, every round shows some work before it fails; an unknown traceback beside such work is a script's.
-    let isLoop = observations.goesOn(lines) && (answer.isKnown || lines[0].event.isRecord)
+    let isLoop = tracks.goesOn(lines) && (answer.isKnown || lines[0].event.isRecord)
     if answer.rank == .harmless || follows(stated[[answer.rule?.id ?? "", episode.last.source]]) {
       episode.isOpen = false
-    } else if lines.last?.kind == .replicationConnectFailed, observations.mayHaveEndedUnseen(since: latest) {
+    } else if lines.last?.kind == .replicationConnectFailed, silences.mayHaveEndedUnseen(since: latest) {
       // A standby that still failed to connect would have logged it again.
       episode.isOpen = false
     } else if answer.isLasting, answer.breaks == nil {
@@ -40,10 +40,10 @@ struct TroubleEnds {
     } else if answer.isLasting, !episode.isOfUpstream {
       episode.isOpen =
         (!isWorking || isLoop && answer.breaks == .replication) && !isRefutedByTracks(episode, isSettled: isSettled)
-    } else if observations.isExcerpt, lines.last != nil {
+    } else if silences.isExcerpt, lines.last != nil {
       episode.isOpen = !isSettled && (isLoop || !isWorking || answer.rank == .cause)
     } else {
-      episode.isOpen = !isSettled && (isLoop || !isWorking && observations.lastAt <= latest + Horizon.lately)
+      episode.isOpen = !isSettled && (isLoop || !isWorking && log.lastAt <= latest + Horizon.lately)
     }
     episode.isLastWord = episode.isOpen && !isWorking
     // A cause that breaks nothing may be logged only once, and stay.
@@ -55,7 +55,7 @@ struct TroubleEnds {
     let seconds = lines.within(Window(from: last.at - Horizon.lately, to: nil)).map { $0.at.milliseconds / 1000 }
     let pauses = seconds.adjacentPairs().map { Double($1 - $0) }.filter { $0 > 0 }.suffix(8)
     guard pauses.count > 1, pauses.reduce(0, +) >= Horizon.delay, let usual = Array(pauses).median,
-      observations.lastAt <= last.at + 2 * usual + Slack.report
+      log.lastAt <= last.at + 2 * usual + Slack.report
     else { return nil }
     return usual / Double(1 + (last.folded?.count ?? 0))
   }
@@ -67,21 +67,21 @@ struct TroubleEnds {
       return isSettled
     }
     // A second start fails beside a server that runs.
-    return [.primary, .recovery].contains(observations.servers[member]?.finalState)
-      && observations.occurrences.list(ofMember: member).after(episode.began).contains {
+    return [.primary, .recovery].contains(tracks.servers[member]?.finalState)
+      && log.occurrences.list(ofMember: member).after(episode.began).contains {
         $0.role == .server && $0.hasOwnTime && $0.kind != .serverStartFailed
       }
   }
 
   /// The last line that shows a part working, on the episode's node.
   private func lastWork(of part: TroubleRule.Part, in episode: TroubleEpisode) -> Occurrence? {
-    let (occurrences, member) = (observations.occurrences, episode.key.member)
+    let (occurrences, member) = (log.occurrences, episode.key.member)
     let role = episode.component.role
     let isOwnLog = member == nil && !role.isOnNode && role != .client
     func own(_ kinds: EventKind..., if condition: @escaping (Occurrence) -> Bool = { _ in true }) -> Occurrence? {
       let lasts = kinds.compactMap { kind in
         let sign = Sign(kind) {
-          (!isOwnLog || $0.role == .client || observations.name(of: $0.source) == episode.last.source) && condition($0)
+          (!isOwnLog || $0.role == .client || log.name(of: $0.source) == episode.last.source) && condition($0)
         }
         return occurrences.last(sign, member: member, in: Window(from: episode.began, to: nil))
       }
@@ -103,7 +103,7 @@ struct TroubleEnds {
       }
     case .replication:
       // A standby's heartbeat says nothing about its stream, but without the server's log nothing else would end it.
-      let isServerHeard = member.flatMap { observations.servers[$0]?.hasServerLog } ?? false
+      let isServerHeard = member.flatMap { tracks.servers[$0]?.hasServerLog } ?? false
       return own(
         .replicationStreaming,
         .serverReady,

@@ -2,7 +2,7 @@ import Algorithms
 package import Model
 
 /// Gathers the lines that tell of trouble into episodes.
-package struct TroubleReader {
+package struct TroubleReader: ReadsConditions {
   private struct Record {
     let line: Occurrence
     var details: [Occurrence] = []
@@ -33,7 +33,8 @@ package struct TroubleReader {
   /// Beyond these, the lines of one message are not told apart: each episode takes a pass over the log.
   private static let mostEpisodes = 200
 
-  private let observations: Observations
+  let context: TroubleContext
+  var conditions: Conditions { context.conditions }
   private let version: String?
   private let sequences: RuleSequences
   private let ends: TroubleEnds
@@ -46,23 +47,23 @@ package struct TroubleReader {
   private(set) var repairs: [RiskCode: [Occurrence]] = [:]
 
   /// `version` is that of Patroni.
-  package init(_ observations: Observations, version: String?) {
-    self.observations = observations
+  package init(_ context: TroubleContext, version: String?) {
+    self.context = context
     self.version = version
-    isEntranceClosed = observations.startup != nil && observations.closedEntrance != nil
-    let events = observations.occurrences.all.filter(\.mayTellOfTrouble)
-    let lines = events + observations.remarks
+    isEntranceClosed = context.tracks.startup != nil && context.conditions.closedEntrance != nil
+    let events = context.log.occurrences.all.filter(\.mayTellOfTrouble)
+    let lines = events + context.log.remarks
     let linked = lines.filter { $0.matches.contains { $0.needsOthers } }.sorted { $0.at < $1.at }
     sequences = RuleSequences(linked.map(\.event), version: version)
-    ends = TroubleEnds(observations, among: linked)
+    ends = TroubleEnds(context.silences, among: linked)
     details = Dictionary(grouping: lines.filter { $0.record != nil }.sorted { $0.arrival < $1.arrival }) {
       Place(source: $0.source, line: $0.record ?? 0)
     }
     // A routine line with a user's sign is a remark first, and may become an event later.
     let twice = Set(
-      observations.remarks.contains { $0.matches.contains(where: \.rule.isUsers) } ? events.map(\.arrival) : []
+      context.log.remarks.contains { $0.matches.contains(where: \.rule.isUsers) } ? events.map(\.arrival) : []
     )
-    records = (events + observations.remarks.filter { $0.record == nil && !twice.contains($0.arrival) }).map { line in
+    records = (events + context.log.remarks.filter { $0.record == nil && !twice.contains($0.arrival) }).map { line in
       Record(line: line, details: details(of: line))
     }
     groups = grouped()
@@ -83,25 +84,25 @@ package struct TroubleReader {
     -> [TroubleEpisode]
   {
     let numbers = Dictionary(grouping: evidence, by: \.source).mapValues { Set($0.map(\.line)) }
-    let cited = observations.sources.map { numbers[$0.name] ?? [] }
+    let cited = log.sources.map { numbers[$0.name] ?? [] }
     let dated = incidents.filter(\.startedAt.isDated).sorted { $0.startedAt < $1.startedAt }
     let windows = dated.map { Window(from: $0.startedAt, to: $0.endedAt) }
     var own = groups.compactMap { episode, all -> TroubleEpisode? in
-      guard let last = all.last, !episode.hasEvent || !observations.isRefuted(last) else { return nil }
+      guard let last = all.last, !episode.hasEvent || !context.isRefuted(last) else { return nil }
       var episode = episode
       let lines = episode.answer.rank == .symptom && episode.hasEvent ? Self.lastRun(of: all, after: dated) : all
       if lines[0].at > episode.began, let record = records.last(where: { $0.line.arrival == lines[0].arrival }) {
         episode = self.episode(episode.key, record, answer(to: record) ?? episode.answer)
       }
-      episode.last = observations.evidence(last)
+      episode.last = tracks.evidence(last)
       episode.latest = last.at
       // PgBouncer logs that it closes a client's connection, and then the error that it sent.
       episode.count = last.kind == .poolerClientFailed ? lines.lineCount - lines.count + lines.clients : lines.lineCount
-      episode.addition = observations.vacancy(from: lines[0], to: last)
-      episode.isMended = observations.areReadsBack(after: last)
+      episode.addition = context.vacancy(from: lines[0], to: last)
+      episode.isMended = context.areReadsBack(after: last)
       episode.isCited = all.contains { cited[$0.source]?.contains($0.lineNumber) == true }
       var later = windows[...]
-      for line in lines where !episode.isAside && !observations.isOver(line) {
+      for line in lines where !episode.isAside && !context.isOver(line) {
         later = later.drop { $0.to.map { $0 < line.at } ?? false }
         episode.isPassing = false
         episode.isAside = !later.prefix { $0.from <= line.at }.contains { $0.contains(line.at) }
@@ -110,7 +111,7 @@ package struct TroubleReader {
         window.contains(last.at)
           && (incident.status == .resolved || window.to != nil && !episode.answer.isLasting && !episode.answer.isFatal)
       }
-      if observations.isOver(last) {
+      if context.isOver(last) {
         episode.isMended = true
       } else {
         ends.judge(&episode, lines: lines, isSettled: isSettled)
@@ -127,14 +128,14 @@ package struct TroubleReader {
     }
     own.removeAll {
       !$0.hasEvent && (!$0.isOpen || $0.pace == nil && !$0.answer.isLasting && $0.answer.level == .warning)
-        && observations.startup?.contains($0.latest) == true
+        && tracks.startup?.contains($0.latest) == true
     }
     for var old in earlier {
       if let index = own.firstIndex(where: { $0.key == old.key }) {
         own[index].count =
           old.latest < own[index].began ? old.count + own[index].count : max(old.count, own[index].count)
         (own[index].first, own[index].began) = (old.first, old.began)
-      } else if old.latest <= observations.firstAt + Horizon.series || !old.hasEvent {
+      } else if old.latest <= log.firstAt + Horizon.series || !old.hasEvent {
         old.closesEntrance = false
         ends.judge(&old, lines: [])
         own.append(old)
@@ -166,7 +167,7 @@ package struct TroubleReader {
   }
 
   private func grouped() -> [(episode: TroubleEpisode, lines: [Occurrence])] {
-    let closing = [observations.lostEntrance, observations.openPause]
+    let closing = [conditions.lostEntrance, conditions.openPause]
     var (groups, places): ([(episode: TroubleEpisode, lines: [Occurrence])], [TroubleEpisode.Key: Int]) = ([], [:])
     var known: [Repetition: Int] = [:]
     for record in records {
@@ -192,7 +193,7 @@ package struct TroubleReader {
           details: details
         )
       if let place = repetition.flatMap({ known[$0] }),
-        !observations.isExpected(line, isEntranceClosed: isEntranceClosed)
+        !context.isExpected(line, isEntranceClosed: isEntranceClosed)
       {
         groups[place].lines.append(line)
         continue
@@ -204,7 +205,7 @@ package struct TroubleReader {
       let key = TroubleEpisode.Key(
         subject: subject,
         member: line.member,
-        source: line.member == nil && answer.isLasting ? observations.name(of: line.source) : nil,
+        source: line.member == nil && answer.isLasting ? log.name(of: line.source) : nil,
         rules: [answer.rule?.id, answer.reason.flatMap { $0.rank == .cause ? $0.id : nil }],
         details: details
       )
@@ -229,7 +230,7 @@ package struct TroubleReader {
     let level = line.event.level ?? .info
     guard line.kind == .remark else {
       let isTold = line.kind.routine(reason: line[.reason]).isRelevant && (answer.isKnown || level >= .warning)
-      return isTold && !observations.isExpected(line, isEntranceClosed: isEntranceClosed) ? answer : nil
+      return isTold && !context.isExpected(line, isEntranceClosed: isEntranceClosed) ? answer : nil
     }
     guard !sequences.explained.contains(line.arrival) || answer.rank == .cause else { return nil }
     // A function of a client may raise any warning.
@@ -239,7 +240,7 @@ package struct TroubleReader {
   }
 
   private func episode(_ key: TroubleEpisode.Key, _ record: Record, _ answer: LineAnswer) -> TroubleEpisode {
-    let (line, first) = (record.line, observations.evidence(record.line))
+    let (line, first) = (record.line, tracks.evidence(record.line))
     var episode = TroubleEpisode(
       key: key,
       answer: answer,
@@ -254,12 +255,12 @@ package struct TroubleReader {
     let details = record.details.filter { !$0.text.isEmpty }
     let telling = details.last { $0.event.matches.contains { $0.rule.id == (answer.reason ?? answer.rule)?.id } }
     let shown = line.role == .server ? details : [telling ?? details.last].compactMap(\.self)
-    episode.detail = telling.map(observations.evidence)
+    episode.detail = telling.map(tracks.evidence)
     episode.words = shown.isEmpty ? nil : String(shown.map(\.withoutHead).joined(separator: " ").prefix(400))
     episode.closesEntrance = key.details.closesEntrance
     episode.isRecord = line.hasOwnTime
     episode.isOfUpstream = line.isSaidByUpstream
-    episode.seemsForeign = episode.hasEvent && observations.proxies.seemsForeign(line)
+    episode.seemsForeign = episode.hasEvent && tracks.proxies.seemsForeign(line)
     return episode
   }
 }

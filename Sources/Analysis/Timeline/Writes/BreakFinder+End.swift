@@ -3,17 +3,17 @@ import Model
 extension BreakFinder {
   /// The links that the last lines show broken, although no disturbance has begun that break.
   func standingBreaks(besides found: [LinkBreak], after disturbances: [Disturbance]) -> [LinkBreak] {
-    guard observations.signOfWrites?.basis != .shown, !observations.isStandbyCluster(at: observations.lastAt) else {
+    guard conditions.signOfWrites?.basis != .shown, !conditions.isStandbyCluster(at: log.lastAt) else {
       return []
     }
     let open = Set(found.filter { $0.window.to == nil }.map(\.link))
     // By itself, a leader's last line may be one of a start, or of a handover that another log would show.
     let loss = disturbances.contains { $0.isTrigger && !$0.isReplicas } ? endOfLeader : nil
-    let listedDown = observations.listing.flatMap { $0.outage == nil ? nil : $0.lastRow }
+    let listedDown = conditions.listing.flatMap { $0.outage == nil ? nil : $0.lastRow }
     let lines: [(link: Link, by: Occurrence?)] = [
-      (.server, observations.signOfWrites == nil ? loss ?? listedDown : nil),
+      (.server, conditions.signOfWrites == nil ? loss ?? listedDown : nil),
       (.route, emptiedBackend ?? firstRefusedSession),
-      (.pooler, observations.attemptsOfStrandedPooler?.first),
+      (.pooler, conditions.attemptsOfStrandedPooler?.first),
     ]
     return lines.compactMap { link, line in
       guard let line, !open.contains(link) else { return nil }
@@ -23,23 +23,23 @@ extension BreakFinder {
 
   /// The line in which the last leader gave up, or its server stopped.
   private var endOfLeader: Occurrence? {
-    let term = observations.leadership.terms.last
-    let server = term.flatMap { observations.servers[$0.member]?.spans.last }
+    let term = tracks.leadership.terms.last
+    let server = term.flatMap { tracks.servers[$0.member]?.spans.last }
     let stop = [.down, .starting, .stopping, .resetting].contains(server?.state) ? server?.began : nil
-    let own = [stop, term?.ended].compactMap(\.self).filter { !observations.mayHaveEndedUnseen(since: $0.at) }
+    let own = [stop, term?.ended].compactMap(\.self).filter { !silences.mayHaveEndedUnseen(since: $0.at) }
     return own.max { $0.at < $1.at }
   }
 
   /// Nil while another backend that may be for writes serves its sessions.
   private var firstRefusedSession: Occurrence? {
-    guard let first = observations.sessionsRefusedByProxy?.first else { return nil }
-    let isServed = observations.occurrences.of(.proxySessionEnded, in: Window(from: first.at, to: nil)).contains {
+    guard let first = conditions.sessionsRefusedByProxy?.first else { return nil }
+    let isServed = log.occurrences.of(.proxySessionEnded, in: Window(from: first.at, to: nil)).contains {
       $0.isServed && $0[.backend] != first[.backend] && !ProxyHistory.isForReads($0[.backend] ?? "")
     }
     return isServed ? nil : first
   }
 
   private var emptiedBackend: Occurrence? {
-    observations.isWithoutRoute && !observations.isStarting ? observations.proxies.withoutServer.last?.by : nil
+    conditions.isWithoutRoute && !conditions.isStarting ? tracks.proxies.withoutServer.last?.by : nil
   }
 }

@@ -10,7 +10,7 @@ extension BreakFinder {
     guard let back = loss.window.to, back >= loss.window.from,
       let member = next?.at == back ? next?.member : disturbance.change?.newPrimary
     else { return [loss] }
-    let proxies = observations.proxies
+    let proxies = tracks.proxies
     let checks = proxies.transitions.within(Window(from: loss.window.from, to: back + ProxyTime.checks))
     guard let check = checks.first(where: { proxies.isForWrites($0, to: member) }), check.isUp, check.at > back else {
       return [loss]
@@ -22,14 +22,14 @@ extension BreakFinder {
 
   /// The first member that becomes a primary, or takes the lock as one that had never stopped.
   func nextPrimary(after instant: Instant, besides other: String? = nil) -> (member: String, at: Instant)? {
-    let members = observations.directory.members.filter {
-      $0 != other && !observations.leadership.outsiders.contains($0)
+    let members = log.directory.members.filter {
+      $0 != other && !tracks.leadership.outsiders.contains($0)
     }
     let promoted = members.compactMap { member in
-      observations.servers[member]?.writableSpans.first(after: instant).map { (member: member, at: $0.from) }
+      tracks.servers[member]?.writableSpans.first(after: instant).map { (member: member, at: $0.from) }
     }
-    let stale = observations.leadership.terms.after(instant).prefix(1).filter {
-      $0.member != other && observations.serverState(of: $0.member, at: $0.from).isWritable
+    let stale = tracks.leadership.terms.after(instant).prefix(1).filter {
+      $0.member != other && tracks.serverState(of: $0.member, at: $0.from).isWritable
     }
     return (promoted + stale.map { (member: $0.member, at: $0.from) }).min { $0.at < $1.at }
   }
@@ -43,20 +43,20 @@ extension BreakFinder {
         of: disturbance.member,
         in: window,
         by: found,
-        certainAt: min(found?.at ?? window.from, window.to ?? observations.lastAt)
+        certainAt: min(found?.at ?? window.from, window.to ?? log.lastAt)
       )
     }
     // A primary goes on without the lock while its agent stands still, or the cluster is paused.
-    let end = window.to ?? observations.lastAt
+    let end = window.to ?? log.lastAt
     if let old = disturbance.member,
-      observations.servers[old]?.writableSpans.last(upTo: window.from)?.window.contains(end) == true,
-      observations.agents[old]?.lastSign(upTo: end).map({ $0.at >= window.from }) == true
+      tracks.servers[old]?.writableSpans.last(upTo: window.from)?.window.contains(end) == true,
+      tracks.agents[old]?.lastSign(upTo: end).map({ $0.at >= window.from }) == true
     {
       return nil
     }
-    if let old = disturbance.member, !observations.isHeard(old), !observations.pause(in: window).isEmpty { return nil }
-    if let first = disturbance.evidence.first, let read = observations.lock.shown.last(upTo: first.at)?.to,
-      window.to ?? read > read + observations.timing.ttl
+    if let old = disturbance.member, !log.isHeard(old), !conditions.pause(in: window).isEmpty { return nil }
+    if let first = disturbance.evidence.first, let read = tracks.lock.shown.last(upTo: first.at)?.to,
+      window.to ?? read > read + tracks.timing.ttl
     {
       window.to = read
     }
@@ -65,14 +65,14 @@ extension BreakFinder {
 
   /// Nil unless the lines show both that the old primary was lost, and when the new one took over.
   private func loss(in change: LeadershipChange, until back: Instant?) -> LinkBreak? {
-    let around = Window(from: change.acquiredAt - Slack.stamp, to: change.acquiredAt + observations.timing.ttl)
-    let silence = observations.silence(ofPrimary: change.oldPrimary, around: change.acquiredAt)
+    let around = Window(from: change.acquiredAt - Slack.stamp, to: change.acquiredAt + tracks.timing.ttl)
+    let silence = silences.silence(ofPrimary: change.oldPrimary, around: change.acquiredAt)
     let hasWorkedOn =
       !change.endedStream && (silence.map { $0.extent == .agentOnly } ?? isHeardAsPrimary(during: change))
     guard !change.isStandby, change.faultAt < change.acquiredAt, !hasWorkedOn,
-      observations.isLogging(change.oldPrimary) || change.isWitnessed,
-      observations.isLogging(change.newPrimary, around: change.acquiredAt)
-        || observations.proxies.firstUp(of: change.newPrimary, in: around) != nil
+      tracks.isLogging(change.oldPrimary) || change.isWitnessed,
+      tracks.isLogging(change.newPrimary, around: change.acquiredAt)
+        || tracks.proxies.firstUp(of: change.newPrimary, in: around) != nil
     else { return nil }
     let window = Window(from: change.faultAt, to: back)
     var loss = end(of: change.oldPrimary, in: window, by: change.faultEvidence.first, certainAt: change.acquiredAt)
@@ -83,7 +83,7 @@ extension BreakFinder {
       return loss
     }
     // An agent that does not answer may be frozen beside a server that works until the proxy drops it.
-    if loss.basis != .shown, let sign = loss.by, observations.shows(.peerTimeout, sign) {
+    if loss.basis != .shown, let sign = loss.by, tracks.shows(.peerTimeout, sign) {
       loss.doubt += ProxyTime.checks
     }
     return loss
@@ -92,10 +92,10 @@ extension BreakFinder {
   /// Whether the old primary's agent logged on beside a writable server while another member took over.
   private func isHeardAsPrimary(during change: LeadershipChange) -> Bool {
     let old = change.oldPrimary
-    guard observations.serverState(of: old, at: change.acquiredAt).isWritable else { return false }
-    let beat = observations.agents[old]?.firstRound(after: change.acquiredAt)
-    let claimsLock = beat.map { $0.isLeadersBeat && observations.leadership.leader(at: $0.at) != old } ?? false
-    return claimsLock || observations.agents[old]?.track.shown(at: change.acquiredAt) == .running
+    guard tracks.serverState(of: old, at: change.acquiredAt).isWritable else { return false }
+    let beat = tracks.agents[old]?.firstRound(after: change.acquiredAt)
+    let claimsLock = beat.map { $0.isLeadersBeat && tracks.leadership.leader(at: $0.at) != old } ?? false
+    return claimsLock || tracks.agents[old]?.track.shown(at: change.acquiredAt) == .running
   }
 
   /// A server's trouble from its own line about the end of its work; else from the first sign that it did not outlive.
@@ -104,27 +104,27 @@ extension BreakFinder {
     if let sign, !sign.hasOwnTime, sign.at == trouble.from {
       loss.doubt = min(sign.latest, certainAt).seconds(since: sign.at)
     }
-    guard let member, let server = observations.servers[member], let agent = observations.agents[member] else {
+    guard let member, let server = tracks.servers[member], let agent = tracks.agents[member] else {
       return loss
     }
     let work = server.writableSpans.last(upTo: max(trouble.from, certainAt) - Slack.tick)
     let alive = Window(from: trouble.from, to: min(certainAt, work?.to ?? certainAt))
     if let stop = ownStop(of: member, after: work, from: trouble.from, certainAt: certainAt) {
-      let isWatched = server.hasServerLog && observations.directory.members.allSatisfy(observations.isHeard)
+      let isWatched = server.hasServerLog && log.directory.members.allSatisfy(log.isHeard)
       loss = LinkBreak(
         link: .server,
         window: Window(from: stop.from, to: trouble.to),
         basis: isWatched ? .shown : .presumed(.links),
         by: stop.began
       )
-    } else if observations.occurrences.first(.dcsUnreachable, member: member, in: alive)?.at == trouble.from,
-      let life = observations.occurrences.last(.dcsUnreachable, .dcsFailsafe, .leaderKept, member: member, in: alive)
+    } else if log.occurrences.first(.dcsUnreachable, member: member, in: alive)?.at == trouble.from,
+      let life = log.occurrences.last(.dcsUnreachable, .dcsFailsafe, .leaderKept, member: member, in: alive)
     {
-      let step = observations.occurrences.first(.leaderDemoting, .leaderDemoted, member: member, in: alive)
+      let step = log.occurrences.first(.leaderDemoting, .leaderDemoted, member: member, in: alive)
       loss.by = step ?? life
       loss.window.from = (step ?? life).at
       loss.doubt = step == nil ? agent.pace.round : 0
-    } else if observations.lastCommit(of: member, replacedAt: certainAt)?.at == trouble.from,
+    } else if tracks.lastCommit(of: member, replacedAt: certainAt)?.at == trouble.from,
       let beat = agent.lastRound(in: .upTo(trouble.from))
     {
       // It may have been idle until its next round was due.
@@ -138,17 +138,17 @@ extension BreakFinder {
     }
     // The host has accepted the proxy's check, so only the agent may be frozen, and clients write until it is dropped.
     if loss.basis == .presumed(.silence), let sign, sign.shows(.checkAsked), sign.shows(.timedOut),
-      observations.silence(ofPrimary: member, around: certainAt)?.extent != .wholeMember
+      silences.silence(ofPrimary: member, around: certainAt)?.extent != .wholeMember
     {
       loss.doubt = max(loss.doubt, min(sign.at, certainAt).seconds(since: trouble.from))
     }
     // While the only member with a log was away, another one may have taken over as soon as the lock expired.
-    let expiry = loss.window.from + observations.timing.ttl
-    if observations.directory.members.filter(observations.isHeard) == [member],
+    let expiry = loss.window.from + tracks.timing.ttl
+    if log.directory.members.filter(log.isHeard) == [member],
       agent.silence(reaching: expiry)?.to != nil
     {
       loss.basis = .presumed(.silence)
-      loss.doubt += max(0, (trouble.to ?? observations.lastAt).seconds(since: expiry))
+      loss.doubt += max(0, (trouble.to ?? log.lastAt).seconds(since: expiry))
     }
     return loss
   }
@@ -157,15 +157,15 @@ extension BreakFinder {
   private func ownStop(of member: String, after work: ServerSpan?, from trouble: Instant, certainAt: Instant)
     -> ServerSpan?
   {
-    guard let end = work?.to, end >= observations.leadership.terms.last(upTo: trouble)?.from ?? end,
+    guard let end = work?.to, end >= tracks.leadership.terms.last(upTo: trouble)?.from ?? end,
       nextPrimary(after: end)?.at ?? trouble >= trouble,
-      let next = observations.servers[member]?.spans.within(Window(from: end, to: end)).first(where: {
+      let next = tracks.servers[member]?.spans.within(Window(from: end, to: end)).first(where: {
         !$0.state.isWritable
       })
     else { return nil }
     guard end <= certainAt else {
       let wasRunning = next.state == .stopping || next.began?.kind == .leaderDemoted
-      let extent = observations.silence(ofPrimary: member, around: certainAt)?.extent ?? .agentOnly
+      let extent = silences.silence(ofPrimary: member, around: certainAt)?.extent ?? .agentOnly
       return wasRunning && extent == .agentOnly ? next : nil
     }
     let isLateExit = next.began?.kind == .runtimeExited && end > trouble + Slack.report
@@ -174,9 +174,9 @@ extension BreakFinder {
 
   /// Whether a loss is dated by the primary's last heartbeat, or by the last renewal of its lock.
   private func isLastRound(of member: String, at loss: Instant) -> Bool {
-    guard let beat = observations.agents[member]?.lastRound(in: .upTo(loss)) else { return false }
+    guard let beat = tracks.agents[member]?.lastRound(in: .upTo(loss)) else { return false }
     return beat.at == loss
-      || observations.lastSign(of: member, upTo: loss)?.at != loss
-        && observations.lastRenewal(by: member, upTo: loss + observations.timing.ttl) == loss
+      || log.lastSign(of: member, upTo: loss)?.at != loss
+        && tracks.lastRenewal(by: member, upTo: loss + tracks.timing.ttl) == loss
   }
 }

@@ -17,8 +17,8 @@ package struct LinkBreak: Hashable, Sendable {
 }
 
 /// Finds the times in which disturbances broke a link.
-struct BreakFinder {
-  let observations: Observations
+struct BreakFinder: ReadsConditions {
+  let conditions: Conditions
 
   /// In time order.
   func breaks(in disturbances: [Disturbance]) -> [LinkBreak] {
@@ -29,7 +29,7 @@ struct BreakFinder {
         return found
       }
     }
-    .filter { $0.window.seconds ?? 0 >= 0 && !observations.isStandbyCluster(at: $0.window.from) }
+    .filter { $0.window.seconds ?? 0 >= 0 && !conditions.isStandbyCluster(at: $0.window.from) }
     .filter { !mayHaveEndedUnseen($0) }
     return (ofDisturbances + standingBreaks(besides: ofDisturbances, after: disturbances)).sorted {
       $0.window.from < $1.window.from
@@ -60,38 +60,38 @@ struct BreakFinder {
 
   /// Whether another pooler ran on, and no client is seen to miss the one that stopped.
   private func hasOtherPooler(during stop: Disturbance) -> Bool {
-    let stopped = observations.poolers.downs.filter { $0.window.overlaps(stop.window) }.map(\.by.source)
+    let stopped = tracks.poolers.downs.filter { $0.window.overlaps(stop.window) }.map(\.by.source)
     let inside = stop.window.widened(bySeconds: -Slack.report)
-    return observations.clients.outages.of(.write, overlapping: stop.window).isEmpty
-      && observations.poolers.sources.contains {
-        !stopped.contains($0) && !observations.coverage.times(of: $0).within(inside).isEmpty
+    return tracks.clients.outages.of(.write, overlapping: stop.window).isEmpty
+      && tracks.poolers.sources.contains {
+        !stopped.contains($0) && !tracks.coverage.times(of: $0).within(inside).isEmpty
       }
   }
 
   /// A line without a time may be as late as the next one that has one.
   private func fromCertainStart(_ part: LinkBreak) -> LinkBreak {
-    guard let line = part.by, !line.hasTime, line.uncertainty > Slack.report, observations.coverage.hasTime(line) else {
+    guard let line = part.by, !line.hasTime, line.uncertainty > Slack.report, tracks.coverage.hasTime(line) else {
       return part
     }
     var part = part
-    part.window.from = min(max(part.window.from, line.latest), part.window.to ?? observations.lastAt)
+    part.window.from = min(max(part.window.from, line.latest), part.window.to ?? log.lastAt)
     return part
   }
 
   /// Whether a break only seems to outlast a failover, as a search for trouble has not found its end.
   private func mayHaveEndedUnseen(_ part: LinkBreak) -> Bool {
-    guard observations.coverage.routine.isSearchResult else { return false }
-    guard let seconds = part.window.seconds else { return observations.mayHaveEndedUnseen(since: part.window.from) }
-    return part.link != .pooler && part.by?.role != .proxy && seconds > observations.timing.failover
+    guard tracks.coverage.routine.isSearchResult else { return false }
+    guard let seconds = part.window.seconds else { return silences.mayHaveEndedUnseen(since: part.window.from) }
+    return part.link != .pooler && part.by?.role != .proxy && seconds > tracks.timing.failover
   }
 
   /// Where members' lines are missing, a check that a primary passed in between shows that the loss did not last.
   private func witnessedParts(of loss: LinkBreak) -> [LinkBreak] {
-    guard !observations.coversAllHeard(during: loss.window) else { return [loss] }
+    guard !silences.coversAllHeard(during: loss.window) else { return [loss] }
     let inside = Window(from: loss.window.from + Slack.step, to: loss.window.to.map { $0 - ProxyTime.checks })
-    let vacancies = observations.proxies.withoutServer.filter { $0.window.overlaps(loss.window) }
+    let vacancies = tracks.proxies.withoutServer.filter { $0.window.overlaps(loss.window) }
     // Among the results of a search, the first complaint may be an echo of the failover before.
-    let isUndated = observations.coverage.routine.isSearchResult && !vacancies.isEmpty
+    let isUndated = tracks.coverage.routine.isSearchResult && !vacancies.isEmpty
     guard isUndated || vacancies.contains(where: { $0.window.to.map(inside.contains) == true }) else { return [loss] }
     return vacancies.map { vacancy in
       let end = [vacancy.window.to, loss.window.to].compactMap(\.self).min()
@@ -102,8 +102,8 @@ struct BreakFinder {
 
   /// The last refusal is not the end of it, but the last proof.
   private func refusals(in disturbance: Disturbance) -> LinkBreak {
-    let last = observations.goesOn(disturbance.evidence) ? nil : disturbance.evidence.last
-    let doubt = last.map { observations.lastAt.seconds(since: $0.at) } ?? 0
+    let last = tracks.goesOn(disturbance.evidence) ? nil : disturbance.evidence.last
+    let doubt = last.map { log.lastAt.seconds(since: $0.at) } ?? 0
     return LinkBreak(
       link: .server,
       window: disturbance.window,
@@ -118,7 +118,7 @@ struct BreakFinder {
     let window = disturbance.window
     let stop =
       disturbance.evidence.first { ![.poolerStarting, .proxyStarting].contains($0.kind) }
-      ?? observations.exit(of: program, in: window)
+      ?? conditions.exit(of: program, in: window)
     var doubt = stop == nil ? window.seconds ?? 0 : 0
     // A line without a time may lie anywhere between its neighbours.
     if let stop, !stop.hasTime { doubt += stop.latest.seconds(since: stop.at) }
@@ -136,11 +136,11 @@ struct BreakFinder {
 
   /// The runs in which a pooler sent clients away for want of a server.
   private func failedLogins(in disturbance: Disturbance) -> [LinkBreak] {
-    let connections = observations.poolers.serverConnected
+    let connections = tracks.poolers.serverConnected
     let refusals = disturbance.evidence.filter { ![.waitTimeout, .tooMany].contains($0.reason) }
     let runs = refusals.chunked {
       $1.at < $0.at + Horizon.delay
-        || !observations.coverage.routine.isSearchResult && connections.first(after: $0.at)?.at ?? $1.at >= $1.at
+        || !tracks.coverage.routine.isSearchResult && connections.first(after: $0.at)?.at ?? $1.at >= $1.at
     }
     return runs.compactMap { run in
       guard let first = run.first, let last = run.last else { return nil }
@@ -153,15 +153,15 @@ struct BreakFinder {
   /// Only the primary's own log shows when a standby has released its commits.
   private func waitingCommits(in disturbance: Disturbance) -> [LinkBreak] {
     let reach = Window(from: disturbance.start, to: disturbance.window.to.map { $0 + Slack.report })
-    return observations.directory.members.flatMap { member -> [LinkBreak] in
-      guard let server = observations.servers[member], server.hasServerLog else { return [] }
-      return (observations.synchrony[member]?.spans.within(reach) ?? []).compactMap { wait in
+    return log.directory.members.flatMap { member -> [LinkBreak] in
+      guard let server = tracks.servers[member], server.hasServerLog else { return [] }
+      return (tracks.synchrony[member]?.spans.within(reach) ?? []).compactMap { wait in
         guard wait.state == .waiting, let primary = server.writableSpans.last(upTo: wait.from) else { return nil }
         // In strict mode any standby ends the wait, up to a round before Patroni names it.
-        let isStrict = wait.began.map { observations.shows(.noSynchronousStandby, $0) } ?? false
+        let isStrict = wait.began.map { tracks.shows(.noSynchronousStandby, $0) } ?? false
         let stream =
-          observations.occurrences.first(.replicationStreaming, in: wait.window)?.at
-          ?? (isStrict ? wait.to.map { max(wait.from, $0 - observations.timing.round) } : nil)
+          log.occurrences.first(.replicationStreaming, in: wait.window)?.at
+          ?? (isStrict ? wait.to.map { max(wait.from, $0 - tracks.timing.round) } : nil)
         let end = [wait.to, stream, primary.to, nextPrimary(after: wait.from)?.at].compactMap(\.self).min()
         let window = Window(from: wait.from, to: end)
         return LinkBreak(link: .synchrony, window: window, basis: .presumed(.links), by: wait.began)

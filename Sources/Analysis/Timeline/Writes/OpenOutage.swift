@@ -1,7 +1,9 @@
 import Model
 
 /// Whether an outage without an end still lasts at the end of the log.
-extension Observations {
+package struct OpenOutages: Sendable, ReadsConditions {
+  let conditions: Conditions
+
   /// Writes fail while a witness confirms the outage, or would have logged its end; nil for an outage that has ended.
   func state(during outage: WriteOutage) -> StateSpan<Writes>? {
     guard outage.window.to == nil else { return nil }
@@ -20,22 +22,23 @@ extension Observations {
 
   /// Whether a client fell silent as a stop began, and proxy and pooler may not have let it through since.
   func isWaiting(in pause: ClientOutage, for stop: Window) -> Bool {
-    guard let last = pause.lastGood, pause.firstGood == nil, last == overdueClient else { return false }
+    guard let last = pause.lastGood, pause.firstGood == nil, last == silences.overdueClient else { return false }
     return stop.from < last.at + ClientOutage.patience(pause.rhythm)
-      && lastAt <= (stop.to ?? lastAt) + ProxyTime.reconnection
+      && log.lastAt <= (stop.to ?? log.lastAt) + ProxyTime.reconnection
   }
 
   private func lastingFailure(in outage: WriteOutage) -> Occurrence? {
-    if goesOn(outage.errors) { return outage.errors.last }
+    if tracks.goesOn(outage.errors) { return outage.errors.last }
     guard let failures = outage.client?.failures else { return nil }
-    if goesOn(failures) { return failures.last }
-    let hasWorked = !clients.writesSucceeded.isEmpty
+    if tracks.goesOn(failures) { return failures.last }
+    let hasWorked = !tracks.clients.writesSucceeded.isEmpty
     guard let last = failures.last(where: { hasWorked ? !$0.isStatementError : $0.kind == .clientWriteFailed }),
-      isRecent(last)
+      conditions.isRecent(last)
     else { return nil }
     // An application that logs only failures stops logging when writes work.
-    guard hasWorked || signOfWrites == nil else { return nil }
-    return coverage.silence(after: last) > 0 || clients.areThere(in: Window(from: lastAt, to: lastAt)) ? last : nil
+    guard hasWorked || conditions.signOfWrites == nil else { return nil }
+    return tracks.coverage.silence(after: last) > 0
+      || tracks.clients.areThere(in: Window(from: log.lastAt, to: log.lastAt)) ? last : nil
   }
 
   private func isConfirmed(_ part: LinkBreak) -> Bool {
@@ -43,37 +46,40 @@ extension Observations {
     // These links log their own return.
     guard part.link == .server || part.link == .lock else { return true }
     if part.basis == .presumed(.lastLine) { return part.doubt <= Horizon.series }
-    let server = leadership.terms.last.flatMap { servers[$0.member]?.spans.last?.began }
+    let server = tracks.leadership.terms.last.flatMap { tracks.servers[$0.member]?.spans.last?.began }
     // A boot is logged long after the loss that it shows.
     let lastSign = max(part.window.from, server.flatMap { $0.isBoot ? nil : $0.at } ?? part.window.from)
-    let worksSince = signOfWrites.map { $0.from >= lastSign } ?? false
+    let worksSince = conditions.signOfWrites.map { $0.from >= lastSign } ?? false
     if worksSince || mayBePromoted(after: part.window.from) { return false }
-    return listing?.outage != nil || !mayHaveEndedUnseen(since: lastSign) && wouldShowTakeover(after: lastSign)
+    return conditions.listing?.outage != nil
+      || !silences.mayHaveEndedUnseen(since: lastSign) && wouldShowTakeover(after: lastSign)
   }
 
   /// Whether a successor has the lock, and the end of its promotion may be in lines that are missing here.
   func mayBePromoted(after loss: Instant) -> Bool {
-    guard let term = leadership.terms.last, term.from > loss, term.ended == nil else { return false }
-    guard let server = servers[term.member], let last = server.spans.last else { return true }
+    guard let term = tracks.leadership.terms.last, term.from > loss, term.ended == nil else { return false }
+    guard let server = tracks.servers[term.member], let last = server.spans.last else { return true }
     guard last.state == .promoting else { return [.unknown, .recovery, .primary].contains(last.state) }
-    return !server.hasServerLog || lastAt >= last.from + timing.ttl && harm(to: term.member) == nil
+    return !server.hasServerLog
+      || log.lastAt >= last.from + tracks.timing.ttl && conditions.harm(to: term.member) == nil
   }
 
   /// One member's log does not show that another one has taken over, unless it reads the lock.
   private func wouldShowTakeover(after loss: Instant) -> Bool {
     // A former primary that streams has found another server to follow.
-    if let only = directory.members.filter(isHeard).only, servers[only]?.writableSpans.isEmpty == false,
-      hasStartedStream(on: only, in: Window(from: loss, to: nil))
+    if let only = log.directory.members.filter(log.isHeard).only, tracks.servers[only]?.writableSpans.isEmpty == false,
+      tracks.hasStartedStream(on: only, in: Window(from: loss, to: nil))
     {
       return false
     }
-    return lastAt < loss + timing.ttl || agents.values.count { !$0.signs.isEmpty } != 1 || !store.storeSources.isEmpty
-      || !proxies.withoutServer.isEmpty || isLeaderRead(after: loss)
+    return log.lastAt < loss + tracks.timing.ttl || tracks.agents.values.count { !$0.signs.isEmpty } != 1
+      || !tracks.store.storeSources.isEmpty
+      || !tracks.proxies.withoutServer.isEmpty || conditions.isLeaderRead(after: loss)
   }
 
   /// Whether somebody has searched the log for errors, so that it shows no recovery.
   private var hasOnlyTrouble: Bool {
-    let levels = occurrences.all.lazy.map(\.event.level)
+    let levels = log.occurrences.all.lazy.map(\.event.level)
     return levels.allSatisfy { $0 ?? .warning >= .warning } && levels.filter { $0 != nil }.prefix(5).count == 5
   }
 }

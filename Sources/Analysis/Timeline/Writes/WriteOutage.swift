@@ -20,8 +20,8 @@ package struct WriteOutage: Hashable, Sendable, Timed {
   }
 
   /// The seconds for which some link was certainly broken, or clients failed.
-  package func certainSeconds(in observations: Observations) -> Double {
-    let end = window.to ?? shownUntil(in: observations)
+  package func certainSeconds(in openOutages: OpenOutages) -> Double {
+    let end = window.to ?? shownUntil(in: openOutages)
     var parts = breaks.map { part in
       let to = min(part.window.to ?? end, end)
       return min(max(at, part.certainAt), to).milliseconds..<to.milliseconds
@@ -32,38 +32,38 @@ package struct WriteOutage: Hashable, Sendable, Timed {
     }
     let certain = Double(RangeSet(parts).ranges.reduce(0) { $0 + $1.count }) / 1000
     // An edge in the log may be off by a second, but the log's own edges are not.
-    let isCut = window.to == nil || beganUnseen(in: observations)
+    let isCut = window.to == nil || beganUnseen(in: openOutages)
     return max(0, min(certain, end.seconds(since: at) - (isCut ? 0 : Slack.stamp)))
   }
 
   /// Up to when an outage without an end is known to have lasted: while clients fail, or a link is seen to stay broken.
-  package func shownUntil(in observations: Observations) -> Instant {
+  package func shownUntil(in openOutages: OpenOutages) -> Instant {
     let failed = max(client?.failures.last?.at ?? at, errors.last?.at ?? at)
-    if observations.lastAt <= failed + ClientTime.timeout { return observations.lastAt }
-    return breaks.reduce(failed) { latest, part in max(latest, part.window.to ?? lastSign(of: part, in: observations)) }
+    if openOutages.log.lastAt <= failed + ClientTime.timeout { return openOutages.log.lastAt }
+    return breaks.reduce(failed) { latest, part in max(latest, part.window.to ?? lastSign(of: part, in: openOutages)) }
   }
 
   /// Up to when the source that has shown a break would have shown its end.
-  private func lastSign(of part: LinkBreak, in observations: Observations) -> Instant {
-    guard let line = part.by else { return observations.lastAt }
-    if observations.coverage.routine.isSearchResult { return line.at }
-    if part.link == .server, observations.mayBePromoted(after: part.window.from),
-      let term = observations.leadership.terms.last
+  private func lastSign(of part: LinkBreak, in openOutages: OpenOutages) -> Instant {
+    guard let line = part.by else { return openOutages.log.lastAt }
+    if openOutages.tracks.coverage.routine.isSearchResult { return line.at }
+    if part.link == .server, openOutages.mayBePromoted(after: part.window.from),
+      let term = openOutages.tracks.leadership.terms.last
     {
       return term.from
     }
     // A client that has fallen silent may wait, or its lines and those of the link may have been cut off together.
-    let hasStopped = line.member.flatMap { observations.agents[$0]?.track.last } == .stopped
-    if client != nil, !hasStopped, let heard = observations.coverage.times(of: line.source).last,
-      observations.lastAt > heard + observations.timing.ttl
+    let hasStopped = line.member.flatMap { openOutages.tracks.agents[$0]?.track.last } == .stopped
+    if client != nil, !hasStopped, let heard = openOutages.tracks.coverage.times(of: line.source).last,
+      openOutages.log.lastAt > heard + openOutages.tracks.timing.ttl
     {
       return heard
     }
-    return observations.directory.members.compactMap(observations.earlyEnd).min() ?? observations.lastAt
+    return openOutages.log.directory.members.compactMap(openOutages.silences.earlyEnd).min() ?? openOutages.log.lastAt
   }
 
-  private func beganUnseen(in observations: Observations) -> Bool {
-    at.seconds(since: observations.firstAt) < Slack.report && !observations.showsCluster(before: at)
+  private func beganUnseen(in openOutages: OpenOutages) -> Bool {
+    at.seconds(since: openOutages.log.firstAt) < Slack.report && !openOutages.log.showsCluster(before: at)
       && breaks.first?.by?.endsWork != true
   }
 }

@@ -2,7 +2,7 @@ import Algorithms
 package import Model
 
 /// When writes failed: as the clients show it where they log, and as the links do elsewhere.
-package struct WritesTrack: Sendable {
+package struct WritesTrack: Sendable, ReadsConditions {
   /// In time order, and without overlap.
   package private(set) var outages: [WriteOutage] = []
   /// The span that reaches the end of the log.
@@ -10,16 +10,17 @@ package struct WritesTrack: Sendable {
   /// Runs of clients' errors that no outage accounts for.
   package private(set) var unexplained: [[Occurrence]] = []
   let breaks: [LinkBreak]
-  private let observations: Observations
+  let openOutages: OpenOutages
+  var conditions: Conditions { openOutages.conditions }
   /// In time order.
   private let standbyLosses: [Instant]
   /// By the number of a disturbance, the last outage that it took part in.
   private var lastOutage: [Int?: Int] = [:]
 
-  package init(_ observations: Observations, disturbances: [Disturbance]) {
-    self.observations = observations
+  package init(_ openOutages: OpenOutages, disturbances: [Disturbance]) {
+    self.openOutages = openOutages
     standbyLosses = disturbances.filter(\.isReplicas).map(\.start)
-    breaks = BreakFinder(observations: observations).breaks(in: disturbances)
+    breaks = BreakFinder(conditions: openOutages.conditions).breaks(in: disturbances)
     outages = seenByClients(during: disturbances)
     let crashes = Set<Int?>(disturbances.filter(\.isCrash).map(\.number))
     var unseen: [WriteOutage] = []
@@ -38,10 +39,10 @@ package struct WritesTrack: Sendable {
     }
     outages = (outages + unseen).sorted { $0.at < $1.at }
     completeByLinks()
-    if !observations.clients.outsiders.clients.isEmpty { addLooseFailures() }
+    if !openOutages.tracks.clients.outsiders.clients.isEmpty { addLooseFailures() }
     settleClientWithoutEnd()
-    if outages.last.map({ $0.window.to != nil }) ?? true { unexplained += observations.failuresOfSingleWriters }
-    last = outages.last.flatMap(observations.state(during:)) ?? observations.signOfWrites
+    if outages.last.map({ $0.window.to != nil }) ?? true { unexplained += openOutages.tracks.failuresOfSingleWriters }
+    last = outages.last.flatMap(openOutages.state(during:)) ?? openOutages.conditions.signOfWrites
     for (index, outage) in outages.enumerated() {
       for part in outage.breaks { lastOutage[part.disturbance] = index }
     }
@@ -63,7 +64,10 @@ package struct WritesTrack: Sendable {
     let over =
       disturbance.window.to
       ?? (isCutOff
-        ? BreakFinder(observations: observations).nextPrimary(after: disturbance.start, besides: disturbance.member)?.at
+        ? BreakFinder(conditions: openOutages.conditions).nextPrimary(
+          after: disturbance.start,
+          besides: disturbance.member
+        )?.at
         : nil)
     let seen = outages(overlapping: reach).lastIndex { $0.client?.isCertain == true }
     if let index = [seen, lastOutage[disturbance.number]].compactMap(\.self).max() {
@@ -74,12 +78,12 @@ package struct WritesTrack: Sendable {
     if isCutOff, disturbance.evidence.last?.isFailsafe == true { return over }
     // Trouble that goes on spares some clients.
     let last = max(disturbance.evidence.last?.at ?? disturbance.start, disturbance.start)
-    return over ?? observations.clients.writesSucceeded.after(last).first { $0.earliest > last }?.at
+    return over ?? tracks.clients.writesSucceeded.after(last).first { $0.earliest > last }?.at
   }
 
   /// What the clients' lines leave of a break: nothing if they show its outage, or that writes worked.
   private func unseenPart(of whole: LinkBreak, besides seen: ArraySlice<WriteOutage>) -> LinkBreak? {
-    let clients = observations.clients
+    let clients = tracks.clients
     var part = whole
     let lastWrite = clients.writesSucceeded.last?.at
     guard whole.window.to == nil, lastWrite ?? whole.certainAt <= whole.certainAt + Slack.answer else {
@@ -94,7 +98,7 @@ package struct WritesTrack: Sendable {
   }
 
   private func seenByClients(during disturbances: [Disturbance]) -> [WriteOutage] {
-    let clients = observations.clients
+    let clients = tracks.clients
     // A cluster that starts has no outage before it first works.
     let certain = clients.outages.of(.write, overlapping: .always).filter { outage in
       !outage.isBeforeFirstUse
@@ -104,7 +108,7 @@ package struct WritesTrack: Sendable {
     var stops: [ClientOutage: [Window]] = [:]
     for stop in disturbances.filter(\.stopsWrites).map(\.window) {
       for pause in clients.hesitations.of(.write, overlapping: stop)
-      where pause.mayBelong(to: stop) || observations.isWaiting(in: pause, for: stop) {
+      where pause.mayBelong(to: stop) || openOutages.isWaiting(in: pause, for: stop) {
         stops[pause, default: []].append(stop)
       }
     }
@@ -117,7 +121,7 @@ package struct WritesTrack: Sendable {
     for (index, outage) in outages.enumerated() {
       guard let client = outage.client else { continue }
       let whole = outage.window.around(outage.breaks.map(\.window))
-      let writes = observations.clients.writesSucceeded
+      let writes = tracks.clients.writesSucceeded
       if client.lastGood == nil, client.heardFrom == nil, whole.from < outage.at - Slack.step {
         outages[index].window.from = max(whole.from, writes.last(upTo: outage.at)?.at ?? whole.from)
       }
@@ -134,12 +138,12 @@ package struct WritesTrack: Sendable {
     if let last = outages.last, last.client?.isByShape == true, last.client?.firstGood == nil, last.breaks.isEmpty {
       unexplained.append(last.client?.failures ?? [])
     }
-    let reads = observations.clients.outages.of(.read, overlapping: Window(from: observations.lastAt, to: nil))
-    unexplained += reads.filter { $0.isByShape && !$0.isBeforeFirstUse && observations.goesOn($0.failures) }.map(
+    let reads = tracks.clients.outages.of(.read, overlapping: Window(from: log.lastAt, to: nil))
+    unexplained += reads.filter { $0.isByShape && !$0.isBeforeFirstUse && tracks.goesOn($0.failures) }.map(
       \.failures
     )
-    for run in observations.clients.errorRuns.flatMap(parts) { add(run) }
-    unexplained += observations.clients.answeredRuns.filter { $0.lineCount > 2 }
+    for run in tracks.clients.errorRuns.flatMap(parts) { add(run) }
+    unexplained += tracks.clients.answeredRuns.filter { $0.lineCount > 2 }
     merge()
   }
 
@@ -158,18 +162,18 @@ package struct WritesTrack: Sendable {
 
   private mutating func add(_ run: [Occurrence]) {
     let span = Window(from: run[0].at, to: run[run.count - 1].at)
-    let isUnclear = observations.clients.outsiders.clients[run[0].source]?.use == .unclear
-    let hadWorked = observations.occurrences.first(
+    let isUnclear = tracks.clients.outsiders.clients[run[0].source]?.use == .unclear
+    let hadWorked = log.occurrences.first(
       Sign(.clientSucceeded) { $0.source == run[0].source },
       member: nil,
       in: .upTo(span.from)
     )
-    let isStarting = hadWorked == nil && observations.startup?.contains(span.to ?? span.from) == true
-    let takeover = observations.occurrences.first(.leaderAcquired, in: span.widened(bySeconds: Slack.step))
+    let isStarting = hadWorked == nil && tracks.startup?.contains(span.to ?? span.from) == true
+    let takeover = log.occurrences.first(.leaderAcquired, in: span.widened(bySeconds: Slack.step))
     // Without the logs of servers and proxies, no link is seen to break in a quick change of the leader.
     if let takeover, !isUnclear, run.count > 1,
-      observations.occurrences.contains(.agentHeartbeat, in: .upTo(span.from)),
-      outages(overlapping: span.widened(bySeconds: Slack.report)).isEmpty, !observations.clients.wouldShow(span),
+      log.occurrences.contains(.agentHeartbeat, in: .upTo(span.from)),
+      outages(overlapping: span.widened(bySeconds: Slack.report)).isEmpty, !tracks.clients.wouldShow(span),
       span.seconds ?? 0 < Horizon.series
     {
       let window = span.around([Window(from: takeover.at, to: takeover.at)])
@@ -190,26 +194,26 @@ package struct WritesTrack: Sendable {
       outages[index].window = outages[index].window.around([Window(from: first.at, to: last.at)])
     }
     let last = run[run.count - 1]
-    let isFollowedByWrite = observations.clients.writesSucceeded.last.map { $0.at > last.at } ?? false
-    let isOver = isWithin && (reach?.to == nil || isFollowedByWrite || !observations.goesOn(run))
+    let isFollowedByWrite = tracks.clients.writesSucceeded.last.map { $0.at > last.at } ?? false
+    let isOver = isWithin && (reach?.to == nil || isFollowedByWrite || !tracks.goesOn(run))
     // The log may end before a client that has lost its connection has tried again.
-    let isFresh = observations.lastAt < last.at + ClientTime.timeout && run.contains { $0.shows(.connectionError) }
-    let isTelling = run.count > 2 || isFresh || isUnclear && observations.isLastAttempt(last)
+    let isFresh = log.lastAt < last.at + ClientTime.timeout && run.contains { $0.shows(.connectionError) }
+    let isTelling = run.count > 2 || isFresh || isUnclear && tracks.isLastAttempt(last)
     // A service that is not known to use the cluster, and that logs errors between its successes, has not begun to fail.
-    let lastSuccess = isUnclear ? observations.lastSuccess(of: last.source)?.index : nil
+    let lastSuccess = isUnclear ? tracks.lastSuccess(of: last.source)?.index : nil
     let failsNowAndThen =
       lastSuccess.map { $0 > run[0].index && $0 < last.index && run.after(index: $0).count <= 2 } ?? false
     guard !isOver, !isStarting, isTelling, !failsNowAndThen || isFresh else { return }
     // One client's failures are no outage while another one writes.
-    let hasOtherWritten = !observations.clients.writesSucceeded.within(span.widened(bySeconds: -Slack.step)).isEmpty
-    guard !observations.clients.wouldShow(span), !hasOtherWritten || !near.isEmpty else {
+    let hasOtherWritten = !tracks.clients.writesSucceeded.within(span.widened(bySeconds: -Slack.step)).isEmpty
+    guard !tracks.clients.wouldShow(span), !hasOtherWritten || !near.isEmpty else {
       if near.isEmpty, run.count > 2 { unexplained.append(run) }
       return
     }
-    let mayUseOtherHost = observations.clients.outsiders.clients[last.source]?.namesOtherHost == true
+    let mayUseOtherHost = tracks.clients.outsiders.clients[last.source]?.namesOtherHost == true
     let showsOutage = near.isEmpty ? !mayUseOtherHost && isOutage(run, during: span) : isWithin
     guard !isUnclear, showsOutage else { return unexplained.append(run) }
-    let window = Window(from: span.from, to: observations.goesOn(run) ? nil : span.to)
+    let window = Window(from: span.from, to: tracks.goesOn(run) ? nil : span.to)
     let outage = WriteOutage(window: window, breaks: [], errors: near.isEmpty ? run : [])
     outages.insert(outage, at: outages.partitioningIndex { $0.at > span.from })
   }
@@ -250,9 +254,9 @@ package struct WritesTrack: Sendable {
   /// A client's log may end in failures that show no lasting outage: errors of single statements, or a file's early end.
   private mutating func settleClientWithoutEnd() {
     guard let open = outages.last, open.window.to == nil, let client = open.client else { return }
-    if open.breaks.isEmpty, client.failures.allSatisfy(\.isStatementError), observations.signOfWrites?.basis == .shown {
+    if open.breaks.isEmpty, client.failures.allSatisfy(\.isStatementError), conditions.signOfWrites?.basis == .shown {
       outages.removeLast()
-    } else if observations.isCut(client), open.breaks.allSatisfy({ $0.window.to != nil }) {
+    } else if silences.isCut(client), open.breaks.allSatisfy({ $0.window.to != nil }) {
       outages[outages.count - 1].window.to = (open.breaks.map(\.window.to) + [client.failures.last?.at]).compacted()
         .max()
     }
@@ -261,17 +265,17 @@ package struct WritesTrack: Sendable {
   /// Whether a client's failures may go on beyond the end of the log.
   package func isUnended(_ run: [Occurrence]) -> Bool {
     guard let last = run.last else { return false }
-    let hasSucceeded = observations.lastSuccess(of: last.source)?.index ?? -1 > last.index
-    return !hasSucceeded && (observations.goesOn(run) || observations.lastAt < last.at + ClientTime.timeout)
+    let hasSucceeded = tracks.lastSuccess(of: last.source)?.index ?? -1 > last.index
+    return !hasSucceeded && (tracks.goesOn(run) || log.lastAt < last.at + ClientTime.timeout)
   }
 }
 
-extension Observations {
+extension ClusterTracks {
   /// The last lines of each writer that keeps failing, which the successes of another one would hide.
   fileprivate var failuresOfSingleWriters: [[Occurrence]] {
     let lastSuccesses = Dictionary(clients.writesSucceeded.lazy.map { ($0.source, $0.index) }) { $1 }
     guard lastSuccesses.count > 1 else { return [] }
-    let failures = occurrences.of(.clientWriteFailed, .clientConnectFailed).filter {
+    let failures = log.occurrences.of(.clientWriteFailed, .clientConnectFailed).filter {
       $0.index > lastSuccesses[$0.source] ?? .max && !$0.isStatementError
     }
     return Dictionary(grouping: failures, by: \.source).values.filter(goesOn).sorted { $0[0].index < $1[0].index }
@@ -279,10 +283,10 @@ extension Observations {
 
   /// Whether a client that had worked ends with this line, and so does the log.
   fileprivate func isLastAttempt(_ line: Occurrence) -> Bool {
-    lastSuccess(of: line.source).map { $0.index < line.index } == true && lastAt < line.at + ClientTime.timeout
+    lastSuccess(of: line.source).map { $0.index < line.index } == true && log.lastAt < line.at + ClientTime.timeout
   }
 
   fileprivate func lastSuccess(of client: SourceID) -> Occurrence? {
-    occurrences.last(Sign(.clientSucceeded) { $0.source == client }, member: nil, in: nil)
+    log.occurrences.last(Sign(.clientSucceeded) { $0.source == client }, member: nil, in: nil)
   }
 }

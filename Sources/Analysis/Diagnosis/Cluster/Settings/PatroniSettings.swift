@@ -4,12 +4,12 @@ import Model
 // Patroni's settings, inferred from the times and the contents of its lines.
 
 extension SettingsReader {
-  var patroniSettings: [ObservedSetting] { [loopWait, ttl, retryTimeout].compactMap { $0 } + observations.switches }
+  var patroniSettings: [ObservedSetting] { [loopWait, ttl, retryTimeout].compactMap { $0 } + tracks.switches }
 
   /// `loop_wait`: from a line about its adjustment, else the time between two heartbeats of an idle agent.
   private var loopWait: ObservedSetting? {
     if let stated = stated(.loopWait, .statedLoopWait) { return stated }
-    guard let beats = observations.usualBeats else { return nil }
+    guard let beats = tracks.usualBeats else { return nil }
     let (lower, upper) = (max(1, beats.seconds - Slack.burst), beats.seconds + Slack.burst)
     return observations.inferred(.loopWait, "\(Int(beats.seconds.rounded()))", from: lower, to: upper, by: beats.lines)
   }
@@ -32,14 +32,14 @@ extension SettingsReader {
   /// long as they still named its holder.
   private func ttlBounds(in facts: IncidentFacts) -> (lower: Double, upper: Double, lines: [Occurrence])? {
     guard let change = facts.change, case .expired(let expiry) = facts.lockRelease,
-      let renewed = facts.agents[change.oldPrimary]?.lastRound(in: .upTo(expiry.renewedAt)),
+      let renewed = facts.tracks.agents[change.oldPrimary]?.lastRound(in: .upTo(expiry.renewedAt)),
       renewed.at == expiry.renewedAt
     else { return nil }
     let seconds = expiry.freeAt.seconds(since: expiry.renewedAt)
     let doubt = renewed.uncertainty + (change.acquired?.uncertainty ?? 0)
     // A standby that still names the old leader had read the lock shortly before.
     let held = Window(from: expiry.renewedAt, to: expiry.freeAt).widened(bySeconds: -Slack.tick)
-    let seen = observations.lastFollowing(of: change.oldPrimary, in: held)
+    let seen = tracks.lastFollowing(of: change.oldPrimary, in: held)
     // A candidate may notice the free lock late, so only what it read counts; without such a line it checks once per
     // loop.
     let least =
@@ -56,7 +56,7 @@ extension SettingsReader {
   private var retryTimeout: ObservedSetting? {
     if let stated = stated(.retryTimeout, .statedRetryTimeout) { return stated }
     for line in incidents.compactMap({ $0.first(.demotion) }) where line.reason == .dcs {
-      guard let member = line.member, let agent = observations.agents[member], agent.pace.isObserved,
+      guard let member = line.member, let agent = tracks.agents[member], agent.pace.isObserved,
         let beat = agent.lastLead(in: .upTo(line.at))
       else { continue }
       let seconds = line.at.seconds(since: beat.at)
@@ -74,7 +74,7 @@ extension SettingsReader {
 
   /// Patroni 3.2 and later state these settings when they adjust them.
   private func stated(_ name: SettingName, _ trait: Trait) -> ObservedSetting? {
-    observations.stated(trait).map { observations.logged(name, exactly: $0.value, by: $0.by) }
+    tracks.stated(trait).map { observations.logged(name, exactly: $0.value, by: $0.by) }
   }
 
 }

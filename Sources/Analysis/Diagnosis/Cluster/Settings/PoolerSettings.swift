@@ -7,7 +7,7 @@ extension SettingsReader {
 
   /// `server_connect_timeout`: the age of a connection that was closed because of it, in whole seconds.
   private var connectTimeout: ObservedSetting? {
-    let closed = observations.poolers.serverClosed.first {
+    let closed = tracks.poolers.serverClosed.first {
       $0.reason == .connectTimeout && ($0.seconds(.ageSeconds) ?? 0) >= 1
     }
     guard let closed, let age = closed.seconds(.ageSeconds), age < 1e6 else { return nil }
@@ -43,7 +43,7 @@ extension SettingsReader {
     guard !failures.isEmpty else { return nil }
     let failed = Set(failures.joined().map(\.began))
     let successes = Dictionary(
-      grouping: observations.poolers.serverConnected.filter { !failed.contains($0.at) },
+      grouping: tracks.poolers.serverConnected.filter { !failed.contains($0.at) },
       by: Pool.init
     )
     for attempts in failures {
@@ -75,7 +75,7 @@ extension SettingsReader {
 
   /// The failed attempts of each pool in time order.
   private var failedAttemptsOfPools: [[Attempt]] {
-    let pools = Dictionary(grouping: observations.poolers.failedAttempts) { Pool(of: $0.by) }
+    let pools = Dictionary(grouping: tracks.poolers.failedAttempts) { Pool(of: $0.by) }
     return pools.values.sorted { $0[0].by.index < $1[0].by.index }.map { failures in
       failures.map { failure in
         let isRefusal = failure.by.reason != .crashed || isRefused(after: failure.by)
@@ -92,13 +92,13 @@ extension SettingsReader {
 
   /// Whether the pooler reported failing logins right after this connection broke; else it may have served a client.
   private func isRefused(after line: Occurrence) -> Bool {
-    guard let next = observations.poolers.clientsFailed.after(index: line.index).first else { return false }
+    guard let next = tracks.poolers.clientsFailed.after(index: line.index).first else { return false }
     return next.reason == .serverLogin && next.at.seconds(since: line.at) < Slack.report
   }
 
   /// `query_wait_timeout`: at most the age of a client that was disconnected because of it.
   private var queryWaitTimeout: ObservedSetting? {
-    let clients = observations.poolers.clientsFailed.filter { $0.reason == .waitTimeout }
+    let clients = tracks.poolers.clientsFailed.filter { $0.reason == .waitTimeout }
     let ages = clients.compactMap { line in line.seconds(.ageSeconds).map { (age: $0, line: line) } }
     return ages.filter { $0.age >= 1 }.min { $0.age < $1.age }.map { age, line in
       observations.inferred(.queryWaitTimeout, from: 1, to: age + 1, by: [line])

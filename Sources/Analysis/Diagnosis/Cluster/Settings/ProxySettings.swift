@@ -5,8 +5,8 @@ import Model
 /// `inter`, `fall` and `rise` are inferred together: they have to explain every transition whose cause the log shows
 /// (HAProxy, `src/check.c`). `fastinter` comes from printed checks, else it is assumed to be `inter`, as `downinter`
 /// is.
-struct ProxySettings {
-  private let observations: Observations
+struct ProxySettings: ReadsObservations {
+  let observations: Observations
   private let incidents: [IncidentFacts]
   /// A check that could not connect; it ended after `inter` at the latest.
   private let connectTimeout: TimedOut?
@@ -14,7 +14,7 @@ struct ProxySettings {
   init(observations: Observations, incidents: [IncidentFacts]) {
     self.observations = observations
     self.incidents = incidents
-    connectTimeout = Self.timedOut(.checkUnconnected, in: observations.proxies)
+    connectTimeout = Self.timedOut(.checkUnconnected, in: observations.tracks.proxies)
   }
 
   func settings() -> [ObservedSetting] {
@@ -43,7 +43,7 @@ struct ProxySettings {
 
   /// A check that connected but got no answer ended after `timeout check`, or `inter` if that is not set.
   private var checkTimeout: ObservedSetting? {
-    Self.timedOut(.checkAsked, in: observations.proxies).map { seconds, line in
+    Self.timedOut(.checkAsked, in: tracks.proxies).map { seconds, line in
       observations.inferred(.timeoutCheck, Self.text(seconds), from: seconds - Slack.echo, to: seconds, by: [line])
     }
   }
@@ -52,7 +52,7 @@ struct ProxySettings {
   private var downs: [CheckFit.Change] {
     incidents.compactMap { facts in
       guard let old = facts.oldPrimary, let exit = facts.episode(.exit, of: old)?.first,
-        let down = observations.proxies.firstDown(of: old, in: Window(from: exit.at, to: facts.draft.serviceEnd)),
+        let down = tracks.proxies.firstDown(of: old, in: Window(from: exit.at, to: facts.draft.serviceEnd)),
         down.by.reason == .check
       else { return nil }
       let isTimeout = down.by.shows(.timedOut)
@@ -67,7 +67,7 @@ struct ProxySettings {
     incidents.compactMap { facts in
       guard let change = facts.change, change.acquired != nil else { return nil }
       let span = Window(from: change.acquiredAt, to: facts.draft.serviceEnd)
-      let up = observations.proxies.firstUp(of: change.newPrimary, in: span)
+      let up = tracks.proxies.firstUp(of: change.newPrimary, in: span)
       guard let up, up.by.reason == .check else { return nil }
       return CheckFit.Change(seconds: up.at.seconds(since: change.acquiredAt), doubt: Slack.answer + up.by.uncertainty)
     }
@@ -77,8 +77,8 @@ struct ProxySettings {
     var lines = [connectTimeout?.by]
     if let facts = incidents.first, let change = facts.change {
       let span = Window(from: change.faultAt, to: facts.draft.serviceEnd)
-      lines.append(observations.proxies.firstDown(of: change.oldPrimary, in: span)?.by)
-      lines.append(observations.proxies.firstUp(of: change.newPrimary, in: span)?.by)
+      lines.append(tracks.proxies.firstDown(of: change.oldPrimary, in: span)?.by)
+      lines.append(tracks.proxies.firstUp(of: change.newPrimary, in: span)?.by)
     }
     return lines.compactMap { $0 }.distinct
   }
@@ -102,7 +102,7 @@ struct ProxySettings {
 
   /// The time between checks that `option log-health-checks` prints while a server changes: `fastinter`.
   private var spacing: Estimate? {
-    let checks = observations.proxies.checks.filter(\.by.hasOwnTime)
+    let checks = tracks.proxies.checks.filter(\.by.hasOwnTime)
     var last: [String: (hasPassed: Bool, at: Instant)] = [:]
     var pauses: [Double] = []
     for (hasPassed, line) in checks {
@@ -129,7 +129,7 @@ struct ProxySettings {
 
   /// A printed check ends with `status: 2/3 UP`: the maximum is `fall` while the server is up, else `rise`.
   private func printed(_ name: SettingName, whileServerIs state: StatedState) -> ObservedSetting? {
-    for (_, line) in observations.proxies.checks where line.state == state {
+    for (_, line) in tracks.proxies.checks where line.state == state {
       guard let most = line[.value]?.split(separator: "/").last.flatMap({ Int($0) }), (1...100).contains(most)
       else { continue }
       return observations.logged(name, exactly: most, by: line)

@@ -19,7 +19,7 @@ extension WaitList {
   }
 
   private var lockFree: Wait {
-    let manager = facts.manager
+    let manager = facts.tracks.manager
     func wait(_ waitingFor: String, _ explanation: () -> String) -> Wait {
       Wait(.lockFree, after: [.fault], until: milestones.lockFreeAt, waitingFor, explanation)
     }
@@ -43,7 +43,7 @@ extension WaitList {
       }.bounded(by: isPlanned ? [] : manager.patience.map { advice($0.component, $0.setting) })
     }
     if let change = facts.change, let free = milestones.lockFreeAt,
-      let back = facts.observations.returnOfNewPrimary(in: change, freeAt: free), let member = back.member
+      let back = facts.changes.returnOfNewPrimary(in: change, freeAt: free), let member = back.member
     {
       return Wait(.lockFree, after: [.fault], until: back.at, "\(member) to be started again") {
         "It was down as well, and could not take over before."
@@ -66,7 +66,7 @@ extension WaitList {
       return wait("Patroni on the old primary to release the leader lock") {
         "PostgreSQL could not be kept running or started there, so Patroni released the lock for another member."
       }.bounded(.crashRecovery, by: [timeout, advice(.loopWait)])
-    case .expired(let expiry) where facts.isAfterOnset(expiry.renewedAt - facts.timing.round):
+    case .expired(let expiry) where facts.isAfterOnset(expiry.renewedAt - facts.tracks.timing.round):
       return wait("the end of an earlier fault, and then for a new leader") {
         "Writes had stopped while the old primary still renewed its lock."
       }
@@ -86,7 +86,7 @@ extension WaitList {
   /// Whether the cluster was paused until just before the new primary took the lock, which nobody had ordered.
   private var isPaused: Bool {
     guard let change = facts.change, !change.isPlanned else { return false }
-    return facts.agents[change.newPrimary]?.lastRound(in: .upTo(change.acquiredAt))?[.paused] != nil
+    return facts.tracks.agents[change.newPrimary]?.lastRound(in: .upTo(change.acquiredAt))?[.paused] != nil
   }
 
   /// Whether both primaries were without the DCS for longer than a lock lasts, until shortly before the takeover.
@@ -94,19 +94,19 @@ extension WaitList {
     guard let change = facts.change, let demotion = facts.demotionsWithoutStore(of: change.oldPrimary)?.first else {
       return false
     }
-    let late = Window(from: min(demotion.at, change.faultAt) + facts.timing.ttl, to: change.acquiredAt)
+    let late = Window(from: min(demotion.at, change.faultAt) + facts.tracks.timing.ttl, to: change.acquiredAt)
     guard let failure = facts.episode(.storeFailure, of: change.newPrimary, in: late)?.last else {
       return false
     }
     let before = Window(from: late.from, to: failure.at)
-    return change.acquiredAt.seconds(since: failure.at) < facts.timing.ttl
+    return change.acquiredAt.seconds(since: failure.at) < facts.tracks.timing.ttl
       && facts.first(.lockRead, of: change.newPrimary, in: before) == nil
-      && facts.agents[change.newPrimary]?.lastRound(in: before) == nil
+      && facts.tracks.agents[change.newPrimary]?.lastRound(in: before) == nil
   }
 
   private var election: Wait {
     let seconds = milestones.lockFreeAt.flatMap { milestones.leaderElectedAt?.seconds(since: $0) }
-    let hasLock = facts.manager.hasLock
+    let hasLock = facts.tracks.manager.hasLock
     let race = milestones.lockFreeAt.map { Window(from: $0, to: milestones.leaderElectedAt) }
     let refusals = race.flatMap { facts.episode(.declinedElection, of: facts.change?.newPrimary, in: $0) }
     if refusals?.seconds ?? 0 >= PatroniDefaults.loopWait {

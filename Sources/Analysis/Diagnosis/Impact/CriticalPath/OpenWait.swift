@@ -9,9 +9,9 @@ struct OpenWait {
     return switch facts.kind {
     case .routingOutage where facts.draft.all(.proxyRestart).contains { $0.window.to == nil }: "the proxy to start"
     case .routingOutage
-    where facts.proxies.withoutServer.last?.window.to.map { $0 > facts.start } == true
+    where facts.tracks.proxies.withoutServer.last?.window.to.map { $0 > facts.start } == true
       && !facts.draft.has(.proxyRestart):
-      facts.poolers.isHeard ? "the pooler to connect again" : "clients to connect again"
+      facts.tracks.poolers.isHeard ? "the pooler to connect again" : "clients to connect again"
     case .routingOutage:
       facts.draft.isShownByProxy ? "the proxy to find a working server" : DowntimeSegment.anyConnection
     case .poolerOutage: "the pooler"
@@ -21,7 +21,7 @@ struct OpenWait {
       .lastingTrouble:
       isFull
         ? "free space on the primary's disk"
-        : primary.map(step) ?? facts.restartingLeader.map { "PostgreSQL on \($0) to finish starting" }
+        : primary.map(step) ?? facts.conditions.restartingLeader.map { "PostgreSQL on \($0) to finish starting" }
           ?? DowntimeSegment.anyPrimary
     }
   }
@@ -29,12 +29,12 @@ struct OpenWait {
   var explanation: String {
     // In these cases, `waitingFor` names the reason.
     if facts.refusal != nil || isFull { return DowntimeSegment.withoutReason }
-    if facts.isPaused { return "The cluster is paused, so \(facts.agentName) promotes no standby." }
+    if facts.conditions.isPaused { return "The cluster is paused, so \(facts.tracks.agentName) promotes no standby." }
     if let member = primary {
       return commitsWait(on: member)
         ? "\(member) leads, but confirms no commit." : "\(member) accepts writes, but no client has written since."
     }
-    if let member = facts.restartingLeader {
+    if let member = facts.conditions.restartingLeader {
       return "\(member) keeps the leader lock meanwhile, so no other member takes over."
     }
     return refusal ?? cutOffStandbys ?? DowntimeSegment.withoutReason
@@ -42,7 +42,7 @@ struct OpenWait {
 
   private var cutOffStandbys: String? {
     guard facts.kind == .primaryOutage else { return nil }
-    let names = facts.directory.members.filter { $0 != facts.oldPrimary && facts.observations.end(of: $0).dcs != nil }
+    let names = facts.log.directory.members.filter { $0 != facts.oldPrimary && facts.conditions.end(of: $0).dcs != nil }
     return clause(
       names,
       "cannot reach the DCS, so it is not promoted.",
@@ -51,15 +51,15 @@ struct OpenWait {
   }
 
   private func commitsWait(on member: String) -> Bool {
-    facts.observations.commitsWait(on: member)
-      || facts.episode(.abandonedCommit, of: member).map(facts.observations.isOpen) == true
+    facts.conditions.commitsWait(on: member)
+      || facts.episode(.abandonedCommit, of: member).map(facts.tracks.isOpen) == true
   }
 
   /// The primary after a failure if it accepts writes when the log ends, so that only the way to it can be missing.
   private var primary: String? {
-    guard let member = facts.newPrimary ?? facts.oldPrimary, facts.clients.isObserved,
+    guard let member = facts.newPrimary ?? facts.oldPrimary, facts.tracks.clients.isObserved,
       let writable = facts.milestones.writableAt,
-      facts.observations.serverState(of: member, at: facts.lastAt).isWritable
+      facts.tracks.serverState(of: member, at: facts.log.lastAt).isWritable
     else { return nil }
     // A client does not know which server has refused it.
     return facts.refusedWrites?.on(member, nil)?.last.at ?? writable > writable ? nil : member
@@ -69,13 +69,13 @@ struct OpenWait {
   var clientRecovery: Phase? {
     let times = facts.milestones
     guard primary != nil, facts.writesAtEnd == .fail, times.clientRecoveredAt == nil,
-      times.routedAt != nil || facts.proxies.transitions.isEmpty,
+      times.routedAt != nil || facts.tracks.proxies.transitions.isEmpty,
       let ready = [times.writableAt, times.routedAt].compactMap(\.self).max()
     else { return nil }
     return Phase(
       name: .clientRecovery,
       from: ready,
-      minimum: max(0, facts.lastAt.seconds(since: ready)),
+      minimum: max(0, facts.log.lastAt.seconds(since: ready)),
       uncertainty: 0,
       slack: 0,
       explanation: "The primary is available again, but no client's write has succeeded yet.",
@@ -86,10 +86,12 @@ struct OpenWait {
   /// The next step on the clients' way to a writable primary.
   private func step(to member: String) -> String {
     if facts.draft.all(.poolerDown).contains(where: { $0.window.to == nil }) { return "the pooler to start" }
-    if facts.observations.lostEntrance(.proxy) != nil { return "the proxy to start" }
+    if facts.conditions.lostEntrance(.proxy) != nil { return "the proxy to start" }
     if commitsWait(on: member) { return "a synchronous standby" }
-    if facts.milestones.routedAt == nil, !facts.proxies.transitions.isEmpty { return "the proxy to mark \(member) UP" }
-    return facts.poolers.isHeard
+    if facts.milestones.routedAt == nil, !facts.tracks.proxies.transitions.isEmpty {
+      return "the proxy to mark \(member) UP"
+    }
+    return facts.tracks.poolers.isHeard
       ? "the pooler to connect to \(member)" : "clients' writes to reach \(member)"
   }
 

@@ -14,7 +14,7 @@ struct PoolerAttempts: Hashable, Sendable {
   init(facts: IncidentFacts, until instant: Instant) {
     succeeded = instant
     let span = Window(from: facts.start - Slack.step, to: instant)
-    failed = facts.poolers.failedAttempts.within(span).filter { $0.began >= span.from }
+    failed = facts.tracks.poolers.failedAttempts.within(span).filter { $0.began >= span.from }
   }
 
   /// Whether the log shows a failed attempt.

@@ -25,15 +25,15 @@ extension WaitList {
           OpenWait(facts: facts).refusal ?? "No other member took over."
         }
       }
-      return Wait(.notice, after: [.fault], until: found, "\(facts.agentName) on \(member) to notice") {
-        "\(facts.agentName) checks PostgreSQL once per loop."
+      return Wait(.notice, after: [.fault], until: found, "\(facts.tracks.agentName) on \(member) to notice") {
+        "\(facts.tracks.agentName) checks PostgreSQL once per loop."
       }.bounded(.haLoop, by: [advice(.loopWait)])
     }
   }
 
   private var recovery: Wait {
     let isStalled = facts.draft.all(.primaryInterruption).contains { disturbance in
-      !disturbance.evidence.isEmpty && disturbance.evidence.allSatisfy { facts.observations.shows(.stall, $0) }
+      !disturbance.evidence.isEmpty && disturbance.evidence.allSatisfy { facts.tracks.shows(.stall, $0) }
     }
     func wait(_ goal: String, _ explanation: () -> String) -> Wait {
       let waitingFor = "PostgreSQL\(Unnamed.name(member).map { " on \($0)" } ?? "") to \(goal)"
@@ -45,7 +45,7 @@ extension WaitList {
     }
     let settings = [advice("postgresql", "checkpoint_timeout"), advice("postgresql", "max_wal_size")]
     // Nobody else can take over while Patroni waits for a server that recovers by itself.
-    let isHeld = facts.manager.hasLock && facts.showsNoTakeover && facts.agents[member]?.isHeard == true
+    let isHeld = facts.tracks.manager.hasLock && facts.showsNoTakeover && facts.tracks.agents[member]?.isHeard == true
     let replay = "replay its WAL" + (isHeld ? ", while Patroni kept the leader lock" : "")
     return wait(found == nil && facts.has(.crashRestart, of: member) ? replay : "accept writes again") {
       "PostgreSQL had to \(hasStart == true ? "start" : "end all sessions") and replay its WAL since the last "

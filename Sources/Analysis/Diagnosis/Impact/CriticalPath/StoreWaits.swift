@@ -7,7 +7,7 @@ extension WaitList {
 
   private var store: Wait {
     // When the old leader could use the DCS again for good.
-    let back = facts.oldPrimary.flatMap { facts.store.unreachable(for: $0, in: facts.window).last?.window.to }
+    let back = facts.oldPrimary.flatMap { facts.tracks.store.unreachable(for: $0, in: facts.window).last?.window.to }
     return Wait(.store, after: [.fault], until: back, "the DCS") {
       "The leader had stepped down without the DCS, and no member may be promoted without it."
     }.bounded(.storeOutage, by: [advice(.failsafeMode, suggested: "true")])

@@ -135,7 +135,7 @@ extension WaitList {
   /// The pooler's first connection after its start, or after it had rejected clients.
   private var poolingAfterStart: Wait? {
     let span = Window(from: lastEnd(of: .poolerDown) ?? facts.start, to: outage.to.map { $0 + Slack.stamp })
-    let first = facts.poolers.serverConnected.within(span).first
+    let first = facts.tracks.poolers.serverConnected.within(span).first
     return first.map { pooling(until: $0.at, after: [.fault, .poolerStart]) }
   }
 

@@ -17,7 +17,7 @@ enum LossProof {
 }
 
 /// The only place that rules out a loss for all clients.
-struct LossPremises {
+struct LossPremises: ReadsObservations {
   /// Why a premise is false, or is not known to hold.
   private struct Doubt {
     let sentence: String
@@ -28,17 +28,17 @@ struct LossPremises {
   /// Nil unless `check` has asked the cluster.
   let present: Present?
 
-  private var observations: Observations { facts.observations }
+  var observations: Observations { facts.observations }
 
   /// `none` with the explanation if all premises hold; else `possible`, with the reason.
   func verdict(on proof: LossProof, by lines: [Occurrence] = [], _ explanation: String) -> LostWrites {
     if let doubt = LossPremise.allCases.compactMap({ self.doubt(about: $0, of: proof) }).first {
-      let (reason, evidence) = (Unnamed.capitalised(doubt.sentence), doubt.lines.map(observations.evidence))
+      let (reason, evidence) = (Unnamed.capitalised(doubt.sentence), doubt.lines.map(tracks.evidence))
       return LostWrites(verdict: .possible, explanation: reason, evidence: evidence)
     }
     let sentences = Unnamed.capitalised(explanation) + (isFlushAssumed(by: proof) ? LostWrites.flushAssumption : "")
     var lost = LostWrites(verdict: .none, lower: 0, upper: 0, explanation: sentences)
-    (lost.scope, lost.evidence) = (.allClients, lines.map(observations.evidence))
+    (lost.scope, lost.evidence) = (.allClients, lines.map(tracks.evidence))
     return lost
   }
 
@@ -57,7 +57,7 @@ struct LossPremises {
     guard present == nil else { return false }
     return switch proof {
     case .cleanHandover, .emptyWAL: false
-    case .samePrimary(let primary, let window): observations.uncleanStop(of: primary, in: window) != nil
+    case .samePrimary(let primary, let window): changes.uncleanStop(of: primary, in: window) != nil
     case .synchronousStandby: true
     }
   }
@@ -66,12 +66,12 @@ struct LossPremises {
     switch proof {
     case .cleanHandover: return nil
     case .samePrimary(let primary, let window):
-      guard let crash = observations.uncleanStop(of: primary, in: window) else { return nil }
+      guard let crash = changes.uncleanStop(of: primary, in: window) else { return nil }
       return earlyConfirmation(by: primary, upTo: crash.at, needing: .localFlush, to: "its disk")
     case .synchronousStandby(let change):
       return earlyConfirmation(by: change.oldPrimary, upTo: change.acquiredAt, needing: .standby, to: change.newPrimary)
     case .emptyWAL(_, let change):
-      if observations.isShutDownCleanly(change.oldPrimary, after: min(facts.start, change.faultAt)) { return nil }
+      if changes.isShutDownCleanly(change.oldPrimary, after: min(facts.start, change.faultAt)) { return nil }
       return earlyConfirmation(by: change.oldPrimary, upTo: change.acquiredAt, needing: .localFlush, to: "its disk")
     }
   }
@@ -95,12 +95,12 @@ struct LossPremises {
   private func loggedSetting(of primary: String, upTo end: Instant, below needed: CommitSettings.Wait)
     -> (clause: String, line: Occurrence)?
   {
-    if needed == .localFlush, let (value, line) = observations.lastChange(of: "fsync", on: primary, upTo: end),
+    if needed == .localFlush, let (value, line) = changes.lastChange(of: "fsync", on: primary, upTo: end),
       CommitSettings.Wait(value) == .nothing
     {
       return ("fsync was off", line)
     }
-    guard let (value, line) = observations.lastChange(of: "synchronous_commit", on: primary, upTo: end) else {
+    guard let (value, line) = changes.lastChange(of: "synchronous_commit", on: primary, upTo: end) else {
       return nil
     }
     let wait = CommitSettings.Wait(value)
@@ -110,7 +110,7 @@ struct LossPremises {
   /// The configuration files have these settings only if they are off.
   private func configuredSetting(below needed: CommitSettings.Wait) -> String? {
     let names = ["synchronous_commit"] + (needed == .localFlush ? ["fsync"] : [])
-    let setting = observations.configuration.settings.first { names.contains($0.setting) }
+    let setting = log.configuration.settings.first { names.contains($0.setting) }
     return setting.map { "\($0.setting) is off in the configuration" }
   }
 
@@ -136,7 +136,7 @@ struct LossPremises {
     case .cleanHandover(let change), .emptyWAL(_, let change): return runningPrimary(after: change)
     case .synchronousStandby(let change):
       // Its commits would wait for the standby for ever, but a session can turn that wait off.
-      let request = observations.smartShutdown(of: change.oldPrimary, lastingPast: change.acquiredAt)
+      let request = changes.smartShutdown(of: change.oldPrimary, lastingPast: change.acquiredAt)
       let sentence = "\(change.oldPrimary) was in a smart shutdown, in which open sessions can still commit."
       return runningPrimary(after: change) ?? request.map { Doubt(sentence: sentence, lines: [$0]) }
     }
@@ -145,8 +145,8 @@ struct LossPremises {
   private func runningPrimary(after change: LeadershipChange) -> Doubt? {
     let old = change.oldPrimary
     // Otherwise its present state belongs to a later incident.
-    let hasLedSince = observations.leadership.terms.after(change.acquiredAt).contains { $0.member == old }
-    let hasRejoined = observations.replication[old]?.lastingStream(after: change.acquiredAt) != nil
+    let hasLedSince = tracks.leadership.terms.after(change.acquiredAt).contains { $0.member == old }
+    let hasRejoined = tracks.replication[old]?.lastingStream(after: change.acquiredAt) != nil
     guard present?.member(old)?.condition == .primary, !hasLedSince, !hasRejoined else { return nil }
     return Doubt(sentence: "\(old) still runs as a primary, so it may still take writes.")
   }
@@ -158,7 +158,7 @@ struct LossPremises {
     case .samePrimary, .synchronousStandby: return nil
     case .cleanHandover(let change):
       let sentence = "\(change.oldPrimary) may not have sent all its WAL: it reached wal_sender_shutdown_timeout."
-      return observations.abandonedStream(in: change).map { Doubt(sentence: sentence, lines: [$0]) }
+      return changes.abandonedStream(in: change).map { Doubt(sentence: sentence, lines: [$0]) }
     case .emptyWAL(let wal, _): return wal.uncountedText.map { Doubt(sentence: $0) }
     }
   }

@@ -55,8 +55,8 @@ extension LostWrites {
 extension IncidentFacts {
   /// Whether the log shows that commits waited for the standby that was promoted.
   fileprivate func wereCommitsSynchronous(before change: LeadershipChange) -> Bool {
-    let setting = observations.lastChange(of: "synchronous_commit", on: change.oldPrimary, upTo: change.acquiredAt)
-    return observations.synchronousProof(of: change) != nil && CommitSettings.Wait(setting?.value ?? "on") == .standby
+    let setting = changes.lastChange(of: "synchronous_commit", on: change.oldPrimary, upTo: change.acquiredAt)
+    return changes.synchronousProof(of: change) != nil && CommitSettings.Wait(setting?.value ?? "on") == .standby
   }
 
   /// The reading that is about this incident, with the most commits if there are several.
@@ -64,11 +64,11 @@ extension IncidentFacts {
   /// A standby may have a part of the lost commits, but only the old primary's WAL can show that there are none.
   fileprivate func divergedWAL(in present: Present) -> DivergedWAL? {
     guard let change else { return nil }
-    let laterLeaders = observations.leadership.terms.after(change.acquiredAt).map(\.member)
+    let laterLeaders = tracks.leadership.terms.after(change.acquiredAt).map(\.member)
     let isLastChange = laterLeaders.allSatisfy { $0 == change.newPrimary }
     let readings = present.members.compactMap(\.wal).filter { read in
       let wasReplaced = draft.changes.contains { $0.oldPrimary == read.member }
-      let hasRejoined = observations.replication[read.member]?.lastingStream(after: change.acquiredAt) != nil
+      let hasRejoined = tracks.replication[read.member]?.lastingStream(after: change.acquiredAt) != nil
       guard wasReplaced else {
         return read.hasCommits == true && isLastChange && !hasRejoined && !ledEarlier(read.member)
       }
@@ -80,9 +80,9 @@ extension IncidentFacts {
 
   /// Whether the member was replaced in an earlier incident, and has not replicated since.
   private func ledEarlier(_ member: String) -> Bool {
-    guard let term = observations.leadership.terms.last(where: { $0.member == member }) else {
+    guard let term = tracks.leadership.terms.last(where: { $0.member == member }) else {
       return false
     }
-    return observations.replication[member]?.lastingStream(after: term.from) == nil
+    return tracks.replication[member]?.lastingStream(after: term.from) == nil
   }
 }

@@ -29,7 +29,7 @@ extension LostWritesReader {
   }
 
   private func entry(_ loss: ClientLoss) -> LoggedLoss.Client {
-    let (name, lines) = (facts.observations.name(of: loss.source), loss.lines.map(facts.observations.evidence))
+    let (name, lines) = (facts.log.name(of: loss.source), loss.lines.map(facts.tracks.evidence))
     return LoggedLoss.Client(name: name, lower: loss.lower, upper: loss.upper, first: lines.first, last: lines.last)
   }
 

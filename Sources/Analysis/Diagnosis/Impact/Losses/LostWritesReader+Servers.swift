@@ -6,7 +6,7 @@ extension LostWritesReader {
 
   /// The old primary shut down cleanly, and the standby received its WAL up to the end.
   func cleanHandover(_ change: LeadershipChange) -> LostWrites? {
-    guard let proof = facts.observations.cleanHandover(in: change),
+    guard let proof = facts.changes.cleanHandover(in: change),
       walBytes ?? 0 <= TimelineFork.shutdownCheckpointBytes
     else { return nil }
     return verdict(by: .cleanHandover(change), proof) {
@@ -19,7 +19,7 @@ extension LostWritesReader {
   /// A session can turn that wait off. So this is no proof beside a second primary, or beside WAL that was discarded.
   func synchronous(_ change: LeadershipChange) -> LostWrites? {
     guard facts.overlap?.isProven != true, !mayHaveDiscardedCommits(change),
-      let line = facts.observations.synchronousProof(of: change)
+      let line = facts.changes.synchronousProof(of: change)
     else { return nil }
     return verdict(by: .synchronousStandby(change), [line]) {
       "\(change.newPrimary) was a synchronous standby, so every confirmed commit had reached it."
@@ -42,8 +42,8 @@ extension LostWritesReader {
   /// A replaced primary that takes the lock back without having been a standby has received nothing from its successor.
   func takenBack(_ change: LeadershipChange) -> LostWrites? {
     guard let lock = change.acquired, lock.reason == .alreadyPrimary,
-      let stale = facts.servers[change.newPrimary]?.writableSpans.last(upTo: lock.at),
-      let successor = facts.servers[change.oldPrimary]?.writableSpans.last(upTo: lock.at),
+      let stale = facts.tracks.servers[change.newPrimary]?.writableSpans.last(upTo: lock.at),
+      let successor = facts.tracks.servers[change.oldPrimary]?.writableSpans.last(upTo: lock.at),
       let began = successor.began, stale.from < successor.from, successor.from < lock.at - Slack.stamp
     else { return nil }
     return found(.possible, by: [began, lock]) {
@@ -64,7 +64,7 @@ extension LostWritesReader {
         "\(lag.member ?? "The new primary") was promoted although it had lagged by more than maximum_lag_on_failover."
       }
     }
-    guard let (broken, beat) = facts.observations.unreplicatedLead(before: change) else { return nil }
+    guard let (broken, beat) = facts.tracks.unreplicatedLead(before: change) else { return nil }
     return found(.possible, by: [broken, beat]) {
       "\(change.newPrimary) had not replicated since \(broken.at.timeOfDay), and \(change.oldPrimary) still led at "
         + "\(beat.at.timeOfDay)."
@@ -96,7 +96,7 @@ extension LostWritesReader {
     let isDone =
       facts.first(.rewound, of: line.member, in: Window(from: line.at - Slack.step, to: facts.window.to)) != nil
     let owner = line.member.map { "\($0)'s" } ?? "a member's"
-    guard isDone, facts.observations.discardingRewinds(in: facts.window).contains(line) else {
+    guard isDone, facts.changes.discardingRewinds(in: facts.window).contains(line) else {
       return "pg_rewind found the fork in \(owner) WAL" + (lsn.map { " at \($0)" } ?? "")
     }
     return "pg_rewind discarded \(owner) WAL after " + (lsn ?? "the fork")
@@ -117,22 +117,24 @@ extension LostWritesReader {
   /// Without a visible failover, nothing is lost only if the leader is known, no new timeline began, and no other member
   /// had been a primary before.
   var withoutChange: LostWrites {
-    let leader = Unnamed.name(facts.leadership.leader(at: facts.start) ?? facts.leadership.terms.first?.member)
+    let leader = Unnamed.name(
+      facts.tracks.leadership.leader(at: facts.start) ?? facts.tracks.leadership.terms.first?.member
+    )
     // The lead may move in another incident while a replica is away.
-    let next = facts.leadership.terms.after(facts.start).first { $0.member != leader }
+    let next = facts.tracks.leadership.terms.after(facts.start).first { $0.member != leader }
     let own = Window(
       from: facts.window.from,
       to: [facts.window.to, next.map { $0.from - Slack.step }].compactMap(\.self).min()
     )
     // A leader that stepped down or was restarted begins a new timeline when it leads again.
-    let forks = facts.observations.tracesOfChange(in: own, leader: leader, besidesItsPromotion: areAllHeard)
+    let forks = facts.changes.tracesOfChange(in: own, leader: leader, besidesItsPromotion: areAllHeard)
     if let ahead = facts.episode(.standbyAhead)?.last {
       return found(.possible, by: [ahead]) {
         "\(ahead.member ?? "A standby") has WAL that \(leader ?? "the primary") does not have; it may contain "
           + "confirmed writes."
       }
     }
-    let rewinds = facts.observations.discardingRewinds(in: own)
+    let rewinds = facts.changes.discardingRewinds(in: own)
     let isHarmless = facts.splits.contains { $0.discardedBytes ?? .max <= TimelineFork.shutdownCheckpointBytes }
     if let rewind = rewinds.first(where: { $0[.lsn] != nil }) ?? rewinds.first, !isHarmless {
       return found(.possible, by: [rewind]) { discarded(by: rewind, at: rewind[.lsn]) + "." }
@@ -162,15 +164,17 @@ extension LostWritesReader {
 
   /// Whether there is a standby, and every member's agent logs before the incident and after the lock was taken again.
   private var areAllHeard: Bool {
-    guard let back = facts.last(.lockTaken), facts.directory.members.count > 1 else { return false }
-    return facts.directory.members.allSatisfy { member in
-      let agent = facts.agents[member]
+    guard let back = facts.last(.lockTaken), facts.log.directory.members.count > 1 else { return false }
+    return facts.log.directory.members.allSatisfy { member in
+      let agent = facts.tracks.agents[member]
       return agent?.lastSign(upTo: facts.start) != nil && agent?.firstRound(after: back.at) != nil
     }
   }
 
   /// Whether nobody wrote a line for a part of the incident.
   private var hasHole: Bool {
-    facts.coverage.gaps.contains { facts.start <= $0.upperBound && $0.lowerBound <= facts.end ?? facts.lastAt }
+    facts.tracks.coverage.gaps.contains {
+      facts.start <= $0.upperBound && $0.lowerBound <= facts.end ?? facts.log.lastAt
+    }
   }
 }

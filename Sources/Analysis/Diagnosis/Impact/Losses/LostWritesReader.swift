@@ -19,7 +19,7 @@ struct LostWritesReader {
   private init(facts: IncidentFacts, change: LeadershipChange?, present: Present? = nil) {
     (self.facts, self.change, self.present) = (facts, change, present)
     let next = facts.draft.changes.first { $0.acquiredAt > change?.acquiredAt ?? $0.acquiredAt }
-    replayEnd = change.flatMap { ReplayEnd(at: $0, until: next?.acquiredAt ?? facts.window.to, in: facts.observations) }
+    replayEnd = change.flatMap { ReplayEnd(at: $0, until: next?.acquiredAt ?? facts.window.to, in: facts.changes) }
     fork = change.map { facts.fork(of: $0.oldPrimary) }
   }
 
@@ -33,8 +33,8 @@ struct LostWritesReader {
     }
     // Lines that were cut out may tell of further writes, or of another change.
     let course = facts.draft.course
-    let lastWrite = facts.clients.writesSucceeded.last(upTo: course.from)?.at
-    let mayHaveCut = facts.coverage.mayHaveCut(in: Window(from: lastWrite ?? course.from, to: course.to))
+    let lastWrite = facts.tracks.clients.writesSucceeded.last(upTo: course.from)?.at
+    let mayHaveCut = facts.tracks.coverage.mayHaveCut(in: Window(from: lastWrite ?? course.from, to: course.to))
     let isPartial = earlier.count > mostChanges || mayHaveCut
     if isPartial { all.append(Self(facts: facts, change: nil).unknown) }
     var worst = all.remove(at: all.indices.reduce(0) { all[$1].gravity > all[$0].gravity ? $1 : $0 })
@@ -52,12 +52,12 @@ struct LostWritesReader {
   /// A later term of a lost primary that has not caught up, so that a count of rows on its successor proves nothing.
   private static func reversal(in facts: IncidentFacts) -> LeaderTerm? {
     guard let last = facts.change else { return nil }
-    let later = facts.leadership.terms.within(Window(from: last.acquiredAt + Slack.tick, to: facts.window.to))
+    let later = facts.tracks.leadership.terms.within(Window(from: last.acquiredAt + Slack.tick, to: facts.window.to))
     return later.first { term in
       guard let loss = facts.draft.changes.last(where: { $0.oldPrimary == term.member }), !loss.isPlanned,
         term.member != last.newPrimary
       else { return false }
-      return facts.replication[term.member]?.lastingStream(after: loss.acquiredAt).map { $0 > term.from } ?? true
+      return facts.tracks.replication[term.member]?.lastingStream(after: loss.acquiredAt).map { $0 > term.from } ?? true
     }
   }
 
@@ -118,7 +118,7 @@ struct LostWritesReader {
       upper: upper,
       walBytes: walBytes,
       explanation: Unnamed.capitalised(explanation()),
-      evidence: lines.map(facts.observations.evidence)
+      evidence: lines.map(facts.tracks.evidence)
     )
   }
 

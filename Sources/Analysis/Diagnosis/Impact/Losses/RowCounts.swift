@@ -9,7 +9,7 @@ struct RowCounts {
 
   /// How many of the monitor's confirmed writes are missing; nil if one outage proves nothing and none a loss.
   var shortfall: Shortfall? {
-    let reads = facts.clients.readsSucceeded
+    let reads = facts.tracks.clients.readsSucceeded
     let outages = facts.writeOutages.reduce(into: [ClientOutage]()) { outages, next in
       // Too few reads in between prove nothing about either outage, so both count as one.
       if let end = outages.last?.firstGood, let start = next.lastGood,
@@ -40,7 +40,7 @@ struct RowCounts {
   /// By how much the number falls across a failover, whoever wrote those rows; nil if it does not.
   var fall: Shortfall? {
     guard let end = facts.change?.acquiredAt ?? facts.writeOutages.last?.failures.last?.at else { return nil }
-    let reads = facts.clients.readsSucceeded
+    let reads = facts.tracks.clients.readsSucceeded
     // The reads may stay on the old primary until the outage ends.
     let last = max(end + Slack.stamp, facts.draft.serviceEnd ?? end)
     let across = reads.upTo(facts.start).suffix(1) + reads.after(facts.start).upTo(last) + reads.after(last).prefix(1)
@@ -58,9 +58,9 @@ struct RowCounts {
   /// Whether the client wrote on after a proof while it could reach two primaries, and its later counts do not add up.
   private func isUncounted(after proof: Instant) -> Bool {
     guard let overlap = facts.overlap, overlap.isProven,
-      let write = facts.clients.writesSucceeded.within(overlap.window).last, write.at > proof
+      let write = facts.tracks.clients.writesSucceeded.within(overlap.window).last, write.at > proof
     else { return false }
-    return !areOwn(facts.clients.readsSucceeded.within(Window(from: proof, to: facts.window.to)))
+    return !areOwn(facts.tracks.clients.readsSucceeded.within(Window(from: proof, to: facts.window.to)))
   }
 
   /// How many confirmed writes the row counts after an outage lack, if only this client's writes change them.
@@ -70,8 +70,8 @@ struct RowCounts {
     guard let before = earlier.last, let rowsBefore = before.integer(.total), areOwn(earlier.suffix(6)),
       let after = later.first, let rowsAfter = after.integer(.total), areOwn(later.prefix(6))
     else { return nil }
-    let confirmed = facts.clients.writesSucceeded.after(index: before.index).before(index: after.index).count {
-      !facts.clients.isByShape($0)
+    let confirmed = facts.tracks.clients.writesSucceeded.after(index: before.index).before(index: after.index).count {
+      !facts.tracks.clients.isByShape($0)
     }
     let missing = rowsBefore + confirmed - rowsAfter
     // More rows than this client wrote: others write too, and the counts prove nothing.
@@ -83,8 +83,8 @@ struct RowCounts {
     reads.count >= 2
       && reads.adjacentPairs().allSatisfy { earlier, later in
         guard let before = earlier.integer(.total), let after = later.integer(.total) else { return false }
-        let written = facts.clients.writesSucceeded.after(index: earlier.index).before(index: later.index)
-        return after - before == written.count { !facts.clients.isByShape($0) }
+        let written = facts.tracks.clients.writesSucceeded.after(index: earlier.index).before(index: later.index)
+        return after - before == written.count { !facts.tracks.clients.isByShape($0) }
       }
   }
 }

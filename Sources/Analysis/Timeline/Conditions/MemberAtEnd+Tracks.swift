@@ -1,0 +1,295 @@
+import Algorithms
+import Model
+
+/// The last span of each of a member's tracks, which reaches the end of the log; lanes and end state both take it.
+extension MemberAtEnd {
+  var history: ServerHistory? { tracks.servers[member] }
+  var term: LeaderTerm? { tracks.leadership.terms.last }
+  var isLeader: Bool { term?.member == member }
+  private var lastLine: Occurrence? { occurrences.last(of: member, where: \.isWrittenByMember) }
+
+  /// Its row in the last listing, if nothing happened to it after that.
+  var row: Occurrence? {
+    let later = [history?.spans.last?.began, occurrences.last(.runtimeExited, member: member)]
+    return occurrences.last(.clusterMemberListed, member: member).flatMap { row in
+      later.allSatisfy { row.index > $0?.index ?? -1 } ? row : nil
+    }
+  }
+
+  /// A diverged member is listed as `running`, too, so that word decides nothing.
+  private var listed: StateSpan<MemberEnd.Server>? {
+    guard let row else { return nil }
+    // patronictl lists the members right after a switchover, while Patroni restarts the old leader.
+    let answer = occurrences.last(.operatorAnswered).flatMap {
+      $0.announcesLeader && $0.action == .switchover ? $0 : nil
+    }
+    if row.state == .stopped, let answer, occurrences.of(.clusterListed).after(index: answer.index).count == 1,
+      tracks.leadership.terms.dropLast().last?.member == member
+    {
+      return StateSpan(.starting, .presumed(.lastLine), since: row)
+    }
+    return switch row.state {
+    case .streaming: StateSpan(.standby, .shown, since: row)
+    case .startFailed, .restartFailed, .stopped, .crashed, .stopFailed: StateSpan(.down, .shown, since: row)
+    default: nil
+    }
+  }
+
+  // MARK: - Server
+
+  /// As its lines leave it, whatever has become of its agent.
+  var lastServer: StateSpan<MemberEnd.Server>? {
+    if let listed { return listed }
+    let own = ownServer
+    guard let row, row.state == .running else { return own }
+    guard let own, [.primary, .standby].contains(own.state) else { return StateSpan(.running, .shown, since: row) }
+    return own.meaning(own.state, .presumed(.lastLine))
+  }
+
+  private var ownServer: StateSpan<MemberEnd.Server>? {
+    func presumed(_ state: MemberEnd.Server, _ inference: Basis.Inference) -> StateSpan<MemberEnd.Server> {
+      let line = lastLine ?? history?.spans.last?.latest
+      return StateSpan(state: state, from: line?.at ?? log.lastAt, began: line, basis: .presumed(inference))
+    }
+    if !isLeader, !log.isHeard(member), let loss = lossOfHost {
+      return StateSpan(.unresponsive, .presumed(.others), since: loss)
+    }
+    if let stop = tracks.lastingStackStop(of: member), stop.isPresumed, let line = stop.evidence.last {
+      return StateSpan(.down, .presumed(.others), since: line)
+    }
+    let silence = silences.isLost(member) ? presumed(.unresponsive, .silence) : nil
+    guard let span = history?.spans.last, span.state != .unknown else {
+      return silence ?? (isReplicating ? presumed(.standby, .outdated) : nil)
+    }
+    if span.began?.role != .runtime, silences.mayHaveEndedUnseen(since: span.latest?.at ?? span.from) { return nil }
+    switch span.state {
+    case .down, .unknown:
+      if let exit = span.began, exit.role == .runtime, isHeard(after: exit) || isStartedUnheard(after: exit) {
+        return presumed(.standby, .outdated)
+      }
+      if let failure = span.began, hasStarted(after: failure) { return presumed(.standby, .outdated) }
+      return tracks.leads(member, after: span.from)
+        ? presumed(.primary, .others) : span.meaning(.down, .presumed(.lastLine))
+    case .starting, .resetting, .stopping:
+      return silence == nil
+        ? presumed(span.state == .stopping ? .stopping : .starting, .lastLine) : presumed(.down, .outdated)
+    case .primary where !isLeader && term?.isStandbyLeader != true:
+      // A former primary that has lived on beyond its log may long be a standby.
+      if silences.silence(of: member)?.meaning == .cut || tracks.coverage.routine.isSearchResult {
+        return nil
+      }
+      guard outlivesItsTerm else { return silence ?? presumed(.unresponsive, .outdated) }
+      return presumed(.primary, silence != nil || isOutdated(span) ? .outdated : .lastLine)
+    case .primary, .recovery, .promoting:
+      return silence ?? presumed(span.state == .primary ? .primary : .standby, isOutdated(span) ? .outdated : .lastLine)
+    }
+  }
+
+  /// Whether pg_isready shows that the server started after a failure; a successful start logs only to its own file.
+  private func hasStarted(after failure: Occurrence) -> Bool {
+    guard failure.kind == .serverStartFailed, tracks.agents[member]?.isHeard != true,
+      let probe = occurrences.last(.serverProbed, member: member)
+    else { return false }
+    return probe.state == .accepting && probe.source == failure.source && probe.index > failure.index
+  }
+
+  /// Whether the lead has moved, or its agent has been away, since the server was last seen.
+  private func isOutdated(_ span: ServerSpan) -> Bool {
+    let seen = history?.track.shown.last?.to ?? log.firstAt
+    if let term, span.state == .primary, !isLeader, seen < term.from { return true }
+    if let term, span.state == .recovery, isLeader, term.beginning == .implied, lastLine?.at ?? term.from < term.from {
+      return true
+    }
+    guard let agent = tracks.agents[member], agent.isRegular, let lastLine else { return false }
+    let isUnheard = log.lastAt > lastLine.at + agent.pace.expiry
+    if silences.isLongUnseen(member) || isUnheard && silences.hasFallenSilent(member) { return true }
+    // An agent that is heard again after a silence may have been started without its server.
+    return history?.hasServerLog == true && agent.track.shown.last?.from ?? seen > seen
+  }
+
+  /// Whether a primary has logged since another member took over, or was left running by its agent.
+  private var outlivesItsTerm: Bool {
+    guard let term else { return false }
+    let isFormer = tracks.leadership.terms.dropLast().last?.member == member
+    // Its server may log until the next heartbeat is due.
+    let late = isFormer ? term.lateBeat?.advanced(bySeconds: tracks.timing.round) : nil
+    return lastLine?.at.seconds(since: late ?? term.from) ?? 0 > Slack.step && !silences.isLongUnseen(member)
+      || silences.silence(ofPrimary: member, around: term.from)?.leavesServerRunning == true
+  }
+
+  /// Only a server in recovery asks another one for WAL.
+  private var isReplicating: Bool {
+    let last = occurrences.of(.replicationStreaming, .replicationWALMissing, .timelineDiverged, member: member).last
+    return last.map { $0.statedRole != .upstream && $0.role == .server || $0.event.cannotFollow } ?? false
+  }
+
+  // MARK: - Start
+
+  var start: StateSpan<MemberEnd.Start>? {
+    if let listed {
+      return [.startFailed, .restartFailed].contains(row?.state) ? listed.meaning(.failing, .shown) : nil
+    }
+    guard let span = history?.spans.last, ![.primary, .running, .unresponsive, nil].contains(lastServer?.state) else {
+      return nil
+    }
+    if lastServer?.state == .standby {
+      return !isLeader && divergence == nil && conditions.keepsFailingInRedo(member)
+        ? span.meaning(.failing, .presumed(.lastLine)) : nil
+    }
+    let lately = Window(from: span.from - tracks.timing.lateRound, to: nil)
+    let failure =
+      occurrences.first(.serverStartFailed, member: member, in: lately)
+      ?? (lastServer?.state == .starting && divergence == nil ? lackOfWAL(in: span) : nil)
+    return failure.map { StateSpan(.failing, .shown, since: $0) }
+  }
+
+  /// A server cannot become consistent if neither its upstream nor an archive has the WAL for that.
+  private func lackOfWAL(in start: ServerSpan) -> Occurrence? {
+    guard let last = occurrences.last(.replicationWALMissing, .recoveryRestored, member: member, in: start.window),
+      last.kind == .replicationWALMissing, tracks.replication[member]?.lastingStream(after: last.at) == nil
+    else { return nil }
+    return last
+  }
+
+  // MARK: - Replication
+
+  var replication: StateSpan<MemberEnd.Replication>? {
+    if let listed { return listed.state == .standby ? listed.meaning(.streaming, .shown) : nil }
+    let server = lastServer?.state
+    guard history?.finalState != .primary, server != .primary, let own = tracks.replication[member] else {
+      return nil
+    }
+    if let divergence { return StateSpan(.diverged, .presumed(.lastLine), since: divergence) }
+    guard [.standby, .running, nil].contains(server) else { return nil }
+    guard let last = own.track.spans.last else { return followingAllAlong }
+    if own.isStreamingAtEnd { return last.meaning(.streaming, .presumed(.lastLine)) }
+    // Without a stream, a standby may live on the archive.
+    if let file = occurrences.last(.recoveryRestored, member: member), file.index >= last.latest?.index ?? 0 {
+      return StateSpan(.restoring, .presumed(.lastLine), since: file)
+    }
+    guard last.state == .broken, !silences.mayStreamUnseen(member, since: last.latest?.at ?? last.from) else {
+      return nil
+    }
+    return last.meaning(.broken, .presumed(.lastLine))
+  }
+
+  /// A stream that began before the log; Patroni follows a new leader in the same words whether or not its server can.
+  private var followingAllAlong: StateSpan<MemberEnd.Replication>? {
+    guard let beats = tracks.agents[member]?.heartbeats, let first = beats.first, let last = beats.last,
+      last.index > occurrences.last(.candidateRefused, member: member)?.index ?? -1,
+      term.map({ $0.ended == nil && $0.from <= first.at }) ?? true, history?.spans.map(\.state) == [.recovery],
+      !conditions.followsWithoutProof(member), row?.state != .running
+    else { return nil }
+    return StateSpan(.streaming, .presumed(.heartbeats), since: first)
+  }
+
+  /// The line in which the server reports that it cannot follow, if no rewind, copy or lasting stream came after that.
+  var divergence: Occurrence? {
+    let reported = occurrences.of(.timelineDiverged, .rewindFailed, .rewindImpossible, member: member).last { line in
+      switch line.kind {
+      case .timelineDiverged: line.reason != .agent && !tracks.isOvercome(line)
+      case .rewindImpossible: line.isRewindRuledOut
+      default: true
+      }
+    }
+    guard let reported = reported ?? rivalPromotion, !silences.mayHaveEndedUnseen(since: reported.at) else {
+      return nil
+    }
+    if conditions.isListedAsWell(member, after: reported) { return nil }
+    let healed = occurrences.last(.rewindSucceeded, .cloneSucceeded, member: member)
+    let stream = tracks.replication[member]?.lastingStream(after: reported.at)
+    return (healed?.index ?? -1) < reported.index && stream == nil ? reported : nil
+  }
+
+  /// Its promotion to a timeline whose number the leader chose again later, if it has tried to stream since.
+  ///
+  /// Neither PostgreSQL nor Patroni reports this divergence, because both compare only the numbers.
+  private var rivalPromotion: Occurrence? {
+    guard let leader = term?.member, leader != member,
+      let own = occurrences.last(.timelineSelected, member: member),
+      let leaders = occurrences.last(.timelineSelected, member: leader),
+      own[.timeline] == leaders[.timeline], own.at + Slack.step < leaders.at,
+      tracks.hasStartedStream(on: member, in: Window(from: leaders.at, to: nil))
+    else { return nil }
+    return own
+  }
+
+  // MARK: - Agent
+
+  var agent: StateSpan<MemberEnd.Agent>? {
+    guard listed == nil, let own = tracks.agents[member] else { return nil }
+    let exit = occurrences.of(.runtimeExited, .agentStopping, member: member).last { !$0.isAgentKilled }
+    if let exit, own.signs.last(where: { $0.kind != .agentStopping })?.index ?? -1 < exit.index,
+      exit.kind == .agentStopping || exit.isOfAgentUnit || !isHeard(after: exit), !isStartedUnheard(after: exit)
+    {
+      return StateSpan(.stopped, .presumed(.lastLine), since: exit)
+    }
+    // Patroni does not log its own end, and after that of the whole stack no later line shows its silence.
+    if let stop = tracks.lastingStackStop(of: member), let line = stop.evidence.last {
+      let down = history?.spans.last.flatMap {
+        $0.state == .down ? $0.meaning(MemberEnd.Agent.stopped, .presumed(.others)) : nil
+      }
+      return down ?? StateSpan(.stopped, .presumed(.others), since: line)
+    }
+    if let kill = conditions.lastingKill(of: member) {
+      return StateSpan(.detached, .presumed(.lastLine), since: kill)
+    }
+    guard let last = own.signs.last else { return nil }
+    if hasGivenUp, history?.finalState == .unknown { return StateSpan(.stopped, .presumed(.lastLine), since: last) }
+    if let round = conditions.failingRounds(of: member) { return StateSpan(.failing, .shown, since: round) }
+    return silences.hasFallenSilent(member) ? StateSpan(.silent, .presumed(.silence), since: last) : nil
+  }
+
+  /// Whether it has logged since its container ended, and so runs again although the lines of its start are missing.
+  private func isHeard(after exit: Occurrence) -> Bool {
+    if let lastLine, lastLine.hasTime, lastLine.event.cannotFollow, lastLine.at > exit.at + RuntimeTime.stopGrace {
+      return true
+    }
+    // An agent whose lines are all there tells itself what became of its server.
+    if let agent = tracks.agents[member], agent.logsRounds, agent.signs.last?.index ?? -1 > exit.index {
+      return false
+    }
+    // A host goes on logging after the end of one unit, but a stopped container logs nothing.
+    guard exit.kind == .runtimeExited, exit.event.unit == nil, exit.reason != .unit,
+      let source = log.directory.source(of: member),
+      exit[.name]?.isContainer(ofSource: log.name(of: source)) == true,
+      let last = tracks.coverage.times(of: source).last
+    else { return false }
+    return last > exit.latest + tracks.timing.ttl
+  }
+
+  /// Whether the service manager has started an agent again whose own lines go to another log.
+  private func isStartedUnheard(after exit: Occurrence) -> Bool {
+    guard tracks.agents[member]?.isHeard != true else { return false }
+    let last = occurrences.of(.runtimeStateChanged, .runtimeExited, member: member).last(where: \.isOfAgentUnit)
+    guard let last else { return false }
+    return last.state == .started && last.index > exit.index
+  }
+
+  /// Whether the agent's last line is the reason for its exit.
+  private var hasGivenUp: Bool {
+    let last = tracks.agents[member]?.signs.last
+    return last?.kind == .faultSystemIDMismatch || last?.kind == .agentStartFailed
+  }
+
+  /// A single request may fail, and the next one succeed.
+  var contact: StateSpan<MemberEnd.Contact>? {
+    guard let cut = tracks.store.unreachable.last(where: { $0.member == member }), cut.window.to == nil,
+      log.lastAt.seconds(since: cut.window.from) > tracks.timing.retryTimeout,
+      conditions.isAgentAlive(member), conditions.storeAtEnd.cutOff.contains(member)
+    else { return nil }
+    return StateSpan(.unreachable, .shown, since: cut.by)
+  }
+}
+
+extension Conditions {
+
+  /// Whether a standby's last two runs ended in a failure of replay, and the present one has not outlasted them yet.
+  public func keepsFailingInRedo(_ name: String) -> Bool {
+    guard let spans = tracks.servers[name]?.spans, let run = spans.last, run.state == .recovery else { return false }
+    let recent = spans.within(Window(from: run.from - Horizon.recent, to: nil))
+    let failed = recent.adjacentPairs().filter { $0.0.state == .recovery }.suffix(2)
+    guard failed.count == 2, failed.allSatisfy({ $0.1.began?.kind == .serverStartFailed }) else { return false }
+    return log.lastAt.seconds(since: run.from) < (failed.last?.0.window.seconds ?? 0) + Slack.report
+  }
+}

@@ -1,0 +1,42 @@
+import Model
+
+/// What `check` takes from the log of a proxy that has no statistics.
+extension Conditions {
+  package func membersLost(byProxy node: String) -> [String] {
+    (unresolvedMembers(ofProxy: node) + log.directory.members.filter { isDownForReads($0, in: node) }).distinct
+  }
+
+  /// Whether a backend for standbys has had no connection to a member that has long been a standby again.
+  private func isDownForReads(_ member: String, in node: String) -> Bool {
+    let changes = tracks.proxies.transitions.filter { $0.member == member && log.name(of: $0.by.source) == node }
+    guard let last = changes.last, !last.isUp, last.by[.status]?.hasPrefix("Layer4") == true,
+      changes.last(where: { tracks.proxies.readBackends.contains($0.backend) })?.isUp == false,
+      tracks.proxies.starts.after(index: last.by.index).isEmpty,
+      let back = tracks.agents[member]?.firstRound(after: last.at), back.statedRole == .replica
+    else { return false }
+    return log.lastAt >= back.at + Horizon.trouble
+  }
+
+  /// The members whose names did not resolve at the last start of a proxy, and that it has not mentioned since.
+  private func unresolvedMembers(ofProxy node: String) -> [String] {
+    let lines = log.chronology.events.map(\.event).filter { $0.role == .proxy && log.name(of: $0.source) == node }
+      .sorted {
+        $0.arrival < $1.arrival
+      }
+    return log.directory.members.filter { member in
+      guard
+        let last = lines.lastIndex(where: {
+          isAbout(member, $0) || $0[.host].flatMap(log.directory.canonical) == member
+        }),
+        lines[last].kind == .faultNameUnresolved
+      else { return false }
+      let afterStart = lines[last...].drop { $0.kind != .proxyStarting }.drop { $0.kind == .proxyStarting }
+      return lines[last].level == .warning && !afterStart.contains { $0.kind == .proxyStarting }
+        && !lines[(last + 1)...].contains { $0[.server] == lines[last][.server] }
+    }
+  }
+
+  private func isAbout(_ member: String, _ line: Event) -> Bool {
+    line[.server].flatMap(log.directory.canonical) == member
+  }
+}

@@ -1,0 +1,80 @@
+import Model
+
+/// What shows that writes work at the end of a log without an open outage.
+///
+/// A held lock, a server that is UP or a lack of complaints show nothing.
+extension Conditions {
+  /// A client's write, or else a primary at work, if no client is overdue and the way to it is open.
+  var signOfWrites: StateSpan<Writes>? {
+    guard closedEntrance == nil else { return nil }
+    if let writingClient { return writingClient }
+    guard silences.overdueClient == nil, !isWithoutRoute else { return nil }
+    guard let primary = log.directory.members.first(where: isPrimaryAtWork) else { return followedPrimary }
+    return log.occurrences.last(of: primary, where: \.isWrittenByMember).map {
+      StateSpan(.work, .presumed(.links), since: $0)
+    }
+  }
+
+  func isRecent(_ line: Occurrence) -> Bool { log.lastAt.seconds(since: line.at) <= Horizon.series }
+
+  /// Whether the log ends in the first seconds of the whole stack.
+  var isStarting: Bool { tracks.startup?.contains(log.lastAt) == true }
+
+  /// Whether a proxy has no server for writes.
+  var isWithoutRoute: Bool { tracks.proxies.withoutServer.last.map { $0.window.to == nil } ?? false }
+
+  /// Writes on the old primary prove nothing about the new one, nor does a client that has fallen silent.
+  private var writingClient: StateSpan<Writes>? {
+    let term = tracks.leadership.terms.last
+    let moved = term.flatMap { $0.beginning == .found ? nil : $0.from }
+    let good = tracks.clients.writesSucceeded.last { tracks.clients.outsiders.clients[$0.source]?.isPresumed != true }
+    let killed = term.flatMap { lastingKill(of: $0.member) }?.at
+    guard let good, isRecent(good), tracks.clients.areThere(in: Window(from: log.lastAt, to: log.lastAt)),
+      tracks.coverage.silence(after: good) <= tracks.clients.longestPause,
+      [term?.ended?.at, moved, killed].compactMap(\.self).allSatisfy({ good.at > $0 })
+    else { return nil }
+    return StateSpan(.work, .shown, since: good)
+  }
+
+  /// Whether the member's own lines show a primary near the end of the log, without an open problem with the DCS.
+  private func isPrimaryAtWork(_ member: String) -> Bool {
+    isAtWork(member, as: .primary) && !commitsWait(on: member) && !tracks.leadership.outsiders.contains(member)
+      && tracks.agents[member]?.heartbeats.last?.statedRole != .replica && doubt(about: member) == nil
+      && !isMissed(member)
+      && abandonedWait?.member != member
+  }
+
+  func isAtWork(_ member: String, as state: ServerState) -> Bool {
+    guard tracks.servers[member]?.finalState == state,
+      let last = log.occurrences.last(of: member, where: { $0.role == .agent || $0.role == .server })
+    else { return false }
+    let patience = tracks.timing.pace(of: member).expiry
+    let isAnswering = tracks.unansweredSign(of: member) == nil
+    // A member may report that it stays primary without the DCS.
+    let isCutOff = tracks.store.unreachable.contains { outage in
+      outage.member == member && outage.window.to == nil
+        && !log.occurrences.contains(.dcsFailsafe, .leaderKept, member: member, in: outage.window)
+    }
+    return log.lastAt.seconds(since: last.at) <= patience && !isCutOff && isAnswering
+      && !silences.hasFallenSilent(member)
+  }
+
+  /// A new primary has left recovery if a standby streams from it, or has read its new timeline.
+  private var followedPrimary: StateSpan<Writes>? {
+    guard let term = tracks.leadership.terms.last, term.beginning != .found, term.ended == nil, !term.isStandbyLeader,
+      harm(to: term.member) == nil, !commitsWait(on: term.member)
+    else { return nil }
+    let since = stillPromoting(term.member) ?? abandonedWait?.at ?? term.from
+    if let read = log.occurrences.last(.timelineOfLeader, in: Window(from: since, to: nil)), isRecent(read),
+      !log.occurrences.contains(.replicationConnectFailed, in: Window(from: read.at, to: nil))
+    {
+      return StateSpan(.work, .presumed(.others), since: read)
+    }
+    // A primary may step down without a line in its standby's log, so the lock must still be known as its own.
+    guard tracks.lock.shown.last?.latest.map(isRecent) ?? true else { return nil }
+    let streams = log.directory.members.filter { $0 != term.member }.compactMap { tracks.replication[$0] }.filter(
+      \.isStreamingAtEnd
+    )
+    return streams.compactMap(\.track.spans.last).first { $0.from >= since }?.meaning(.work, .presumed(.others))
+  }
+}

@@ -1,0 +1,54 @@
+import Algorithms
+package import Model
+
+/// The lines that have a place in their source but no time, as HAProxy's and many clients' in a saved Compose log.
+///
+/// A track needs times, so it gets only those that still hold at the end. The others are kept here, in their order.
+struct UndatedLines: Sendable {
+  /// Source by source; their positions are not comparable with those of dated lines.
+  let lines: [Occurrence]
+  /// Each proxy's last line about a new worker, or about its start if it names no worker.
+  private let lastStarts: [SourceID: Occurrence]
+
+  init(_ events: [TimedEvent], listedAt end: Instant) {
+    var sorted = events.sorted { ($0.event.source, $0.event.arrival) < ($1.event.source, $1.event.arrival) }
+    for index in sorted.indices { (sorted[index].at, sorted[index].latest) = (end, end) }
+    let log = OccurrenceLog(sorted, members: sorted.map { _ in nil })
+    lines = sorted.indices.map { Occurrence($0, in: log) }
+    lastStarts = Dictionary(lines.filter { $0.kind == .proxyStarting }.map { ($0.source, $0) }) { earlier, later in
+      earlier[.pid] != nil && later[.pid] == nil ? earlier : later
+    }
+  }
+
+  /// Dates the last words of a proxy at the end of the log, if nothing bounds them earlier: by then they were true.
+  ///
+  /// These are its lines without a time that still hold, and the exit of its container in a quiet stream.
+  static func moveLastWords(in events: inout [TimedEvent], to end: Instant) {
+    guard events.contains(where: { !$0.isPlaced || $0.event.kind == .runtimeExited }) else { return }
+    let ofProxies = events.lazy.filter { $0.event.role == .proxy }
+    let lastDated = ofProxies.filter(\.isPlaced).map(\.event.arrival).max() ?? -1
+    let lastLine = ofProxies.map(\.event.arrival).max() ?? -1
+    func isLastWord(_ line: TimedEvent) -> Bool {
+      guard line.at < end else { return false }
+      guard line.isPlaced else { return line.event.role == .proxy && line.event.arrival > lastDated }
+      let isLastExit = line.event.kind == .runtimeExited && line.event.arrival > lastLine && line.latest >= end
+      return isLastExit && line.uncertainty > PatroniDefaults.loopWait
+        && ComponentRole(entranceNamed: line.event[.name] ?? "") == .proxy
+    }
+    var moved = events.filter(isLastWord)
+    guard !moved.isEmpty else { return }
+    events.removeAll(where: isLastWord)
+    for index in moved.indices { (moved[index].at, moved[index].latest) = (end, end) }
+    events += moved
+  }
+
+  func lastStart(of source: SourceID) -> Occurrence? { lastStarts[source] }
+}
+
+/// What the lines of a proxy prove to have happened, without saying when.
+package struct UndatedLandmarks: Sendable {
+  /// The lines in which the last server for writes was lost.
+  package let losses: [Evidence]
+  /// The new starts of the only proxy.
+  package let restarts: [Evidence]
+}

@@ -1,0 +1,114 @@
+package import Model
+
+/// Whether the source that would have told of something covers its time.
+extension Silences {
+  /// Whether the member's own log would show a start, a promotion or a stop of its server in a time.
+  package func covers(_ member: String, during window: Window) -> Bool {
+    guard log.isHeard(member), !tracks.coverage.routine.isSearchResult else { return false }
+    if let start = lateStart(of: member), start > window.from + tracks.timing.round { return false }
+    if tracks.coverage.hasCut(in: window) { return false }
+    guard let agent = tracks.agents[member], agent.logsRounds else { return wouldShowPromotions }
+    // A standby that follows the same leader before and after a hole has not led in it.
+    let hidesChange = tracks.coverage.routine.holes[member]?.filter(window.overlaps).contains { hole in
+      let before = agent.lastRound(in: .upTo(hole.from))?[.leader]
+      return before == nil || agent.firstRound(after: hole.from).map { $0[.leader] != before } ?? true
+    }
+    if hidesChange == true { return false }
+    guard let silence = silence(of: member), agent.track.last == .running else { return true }
+    // A standby that others have seen to be lost has nothing more to tell, but a primary may run on unheard.
+    let isLostStandby = silence.meaning == .witnessed && tracks.leadership.leader(at: silence.last.at) != member
+    return isLostStandby || silence.last.at + agent.pace.overdue >= window.to ?? log.lastAt
+  }
+
+  /// Where Patroni's heartbeats were filtered out, only another line about a role shows that those lines were kept.
+  private var wouldShowPromotions: Bool {
+    let roles: [EventKind] = [.agentHeartbeat, .leaderAcquired, .serverReady, .serverReadyReadOnly]
+    return !tracks.agents.values.contains(where: \.isHeard) || isExcerpt
+      || log.occurrences.contains(roles, member: nil, in: nil)
+  }
+
+  /// Whether somebody chose which lines to keep, and not even the heartbeats show throughout who led.
+  package var mayLackAnyLine: Bool {
+    let hasAllRounds =
+      tracks.coverage.routine.withoutRounds.isEmpty && tracks.agents.values.contains(where: \.logsRounds)
+    return tracks.coverage.routine.isSelection && !isExcerpt && !hasAllRounds
+  }
+
+  /// Why the log does not show a member at work up to its end, as a clause; nil if it does, or has no line of it.
+  package func missingRounds(of member: MemberEnd) -> String? {
+    guard let agent = tracks.agents[member.name] else { return nil }
+    if tracks.coverage.routine.isSearchResult, log.occurrences.contains(.agentHeartbeat), agent.isHeard,
+      agent.heartbeats.isEmpty
+    {
+      return "the heartbeats of \(member.name) were filtered out of the log"
+    }
+    if member.probedAt != nil { return "the logs of \(tracks.agentName) and PostgreSQL on \(member.name) are missing" }
+    // A file that was copied early and that of a frozen standby end alike.
+    guard member.part == .follower, agent.logsRounds, agent.pace.isObserved, let silence = silence(of: member.name),
+      silence.meaning == .cut, !LossWitnesses(of: member.name, after: silence.last, in: self).haveSeenItSince
+    else { return nil }
+    return "the log of \(member.name) ends at \(silence.last.at.timeOfDay)"
+  }
+
+  /// Whether `covers` holds for every member that has a log.
+  package func coversAllHeard(during window: Window) -> Bool {
+    log.directory.members.allSatisfy { !log.isHeard($0) || covers($0, during: window) }
+  }
+
+  /// Where the log of a member begins, long after the others; nil if it does not, or if the member may have been idle.
+  package func lateStart(of member: String) -> Instant? {
+    guard let source = tracks.agents[member]?.signs.first?.source ?? log.directory.source(of: member),
+      tracks.agents[member]?.logsRounds == true || tracks.coverage.isApart(source)
+    else { return nil }
+    return tracks.coverage.lateStart(
+      of: source,
+      by: max(tracks.timing.pace(of: member).overdue, PatroniDefaults.lateRound)
+    )
+  }
+
+  /// What the log of a member or a client lacks; a late beginning matters only after one of the `incidents`, or a proxy's change.
+  package func missingPart(of source: SourceID, incidents: [Window]) -> MissingPart? {
+    func hidesIncident(_ start: Instant?) -> Bool {
+      start.map { start in incidents.contains { $0.from + Slack.stamp < start } } ?? false
+    }
+    guard let member = log.directory.member(ofSource: source) else {
+      guard source == (tracks.clients.writesSucceeded.first ?? tracks.clients.writesFailed.first)?.source else {
+        return nil
+      }
+      if tracks.clients.isThinned || tracks.coverage.routine.isSearchResult { return .routine }
+      return hidesIncident(tracks.coverage.lateStart(of: source)) ? .beginning : nil
+    }
+    guard source == tracks.agents[member]?.signs.last?.source ?? log.directory.source(of: member) else { return nil }
+    if tracks.coverage.routine.isSearchResult { return .routine }
+    let start = lateStart(of: member)
+    let check = start.flatMap { tracks.proxies.transitions.last(upTo: $0 - tracks.timing.lateRound) }
+    if hidesIncident(start) || check.map({ tracks.startup?.contains($0.at) != true }) == true { return .beginning }
+    let endsInIncident =
+      tracks.coverage.isApart(source)
+      && tracks.coverage.earlyEnd(of: source).map { end in incidents.contains { $0.contains(end) } } == true
+    if endsInIncident || earlyEnd(of: member) != nil { return .end }
+    // A Patroni that is in trouble from the first line to the last has had no heartbeat to log.
+    let hasPause =
+      !tracks.coverage.silences(of: source).isEmpty || silence(of: member) != nil
+      || tracks.agents[member]?.heartbeats.isEmpty == false
+    return tracks.coverage.routine.withoutRounds.contains(member) && hasPause ? .routine : nil
+  }
+
+  /// A standby complains at each attempt, so it may have succeeded if its complaints stop in a log with lines missing.
+  package func mayStreamUnseen(_ member: String, since complaint: Instant) -> Bool {
+    if mayHaveEndedUnseen(since: complaint) { return true }
+    guard tracks.coverage.routine.withoutRounds.contains(member),
+      let last = log.occurrences.last(of: member, where: \.isWrittenByMember)
+    else { return false }
+    return last.at > complaint + tracks.timing.ttl
+  }
+
+  /// Whether lines that would end a state that was last shown at this instant may have been filtered or cut out.
+  func mayHaveEndedUnseen(since instant: Instant) -> Bool {
+    tracks.coverage.routine.isSearchResult && log.lastAt > instant + tracks.timing.ttl
+      || tracks.coverage.hasCut(in: Window(from: instant + Slack.tick, to: nil))
+  }
+
+  /// Whether there are so few events that the reader may be asking about any of them.
+  public var isExcerpt: Bool { log.occurrences.all.count <= 20 }
+}
