@@ -143,8 +143,8 @@ struct CheckFitTests {
   func fits(inter: Double, count: Int) throws {
     for share in stride(from: 0.0, through: 1, by: 0.25) {
       let fixed = Double(count - 1) * inter
-      let down = CheckFit.Change(seconds: fixed + share * inter, doubt: 0.5, check: 0)
-      let up = CheckFit.Change(seconds: fixed + (1 - share) * inter, doubt: 0.5)
+      let down = CheckFit.StateChange(seconds: fixed + share * inter, doubt: 0.5, check: 0)
+      let up = CheckFit.StateChange(seconds: fixed + (1 - share) * inter, doubt: 0.5)
       let fit = CheckFit(downs: [down], ups: [up], shortestInter: 0.1)
       #expect(try #require(fit.inter(fall: count, rise: count)).contains(inter))
       #expect(try #require(fit.falls(inter: inter)).contains(count))

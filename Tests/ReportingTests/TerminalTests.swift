@@ -77,7 +77,7 @@ struct TerminalTests {
     report.incidents[0].status = .resolved
     var grounds = Self.working
     grounds.incidents = report.incidents
-    grounds.reservations = [Finding(code: .atRisk, severity: .warning, summary: "pg3 lags.", confidence: 1)]
+    grounds.foundReservations = [Finding(code: .atRisk, severity: .warning, summary: "pg3 lags.", confidence: 1)]
     report.verdict = Verdict(on: report, grounds)
     let text = terminal(report, options: TerminalOptions(width: 200, isBrief: true))
     #expect(text.hasPrefix("DEGRADED  Writes work, but pg3 lags."))

@@ -23,18 +23,18 @@ extension Classified {
   private func savedTwice(in sources: [Source]) -> Set<Int> {
     let lines = events.filter { [.client, .proxy, .pooler].contains($0.role) && $0.stamp != nil }
     guard Set(lines.lazy.map(\.source)).count > 1 else { return [] }
-    var firstSeen: [Line: Int] = [:]
+    var firstSeen: [RecordStart: Int] = [:]
     var copies: Set<Int> = []
     for (source, own) in Dictionary(grouping: lines, by: \.source).sorted(by: { $0.key < $1.key }) {
       let input = sources[source]?.input ?? 0
-      let known = own.indices.filter { firstSeen[Line(own[$0])] ?? input != input }
+      let known = own.indices.filter { firstSeen[RecordStart(own[$0])] ?? input != input }
       // Two instances of one program share single lines, while a copy repeats a whole stretch.
       if let first = known.first, let last = known.last, known.count >= Self.fewestCopies,
         known.count * 10 >= (last - first + 1) * 9
       {
         copies.formUnion(own[first...last].map(\.arrival))
       }
-      for line in own where firstSeen[Line(line)] == nil { firstSeen[Line(line)] = input }
+      for line in own where firstSeen[RecordStart(line)] == nil { firstSeen[RecordStart(line)] = input }
     }
     return copies
   }
@@ -51,17 +51,17 @@ extension Classified {
     let logs = Dictionary(grouping: records) { events[$0].source }
     guard logs.count > 1 else { return [:] }
     // A copy begins with a line of another log, so most logs need no comparison of all their lines.
-    let beginnings = Set(logs.values.map { Line(events[$0[0]]) })
+    let beginnings = Set(logs.values.map { RecordStart(events[$0[0]]) })
     let times = Set(beginnings.map(\.time))
     let repeated = records.count {
-      times.contains(events[$0].stamp?.milliseconds) && beginnings.contains(Line(events[$0]))
+      times.contains(events[$0].stamp?.milliseconds) && beginnings.contains(RecordStart(events[$0]))
     }
     guard repeated > beginnings.count else { return [:] }
-    var holders: [Line: Set<SourceID>] = [:]
-    for place in records { holders[Line(events[place]), default: []].insert(events[place].source) }
+    var holders: [RecordStart: Set<SourceID>] = [:]
+    for place in records { holders[RecordStart(events[place]), default: []].insert(events[place].source) }
     return logs.compactMapValues { places in
       let own = places.map { events[$0] }
-      let shared = own.map { holders[Line($0)]?.count ?? 1 }
+      let shared = own.map { holders[RecordStart($0)]?.count ?? 1 }
       guard shared.prefix(while: { $0 > 1 }).count >= Self.fewestCopies else { return nil }
       return own.indices.dropFirst().last { place in
         guard own[place].kind == .serverStarting, shared[place - 1] > 1 else { return false }
@@ -75,7 +75,7 @@ extension Classified {
 }
 
 /// The first line of a record, with its time, which its text may lack.
-private struct Line: Hashable {
+private struct RecordStart: Hashable {
   let text: [UInt8]
   let time: Int64?
 

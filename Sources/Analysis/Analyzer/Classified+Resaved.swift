@@ -4,7 +4,7 @@ import Reading
 
 /// Logs that were saved more than once.
 extension Classified {
-  private struct Line: Hashable {
+  private struct ResavedLine: Hashable {
     var writer: String
     var text: String
     var outer: Stamp?
@@ -16,13 +16,13 @@ extension Classified {
     guard !starts.isEmpty else { return self }
     var save: [String: Int] = [:]
     // Equal lines within one save are separate attempts, so a later save may repeat each of them once.
-    var counts: [Line: (earlier: Int, now: Int, save: Int)] = [:]
-    var (copies, copiedTimes) = (Set<Int>(), Set<Line>())
+    var counts: [ResavedLine: (earlier: Int, now: Int, save: Int)] = [:]
+    var (copies, copiedTimes) = (Set<Int>(), Set<ResavedLine>())
     var followsCopy = false
     for (position, event) in events.enumerated() {
       // A line with its own date is the same line with and without a collector's time.
       let outer = event.stamp?.missing == .nothing ? nil : event.outer
-      let line = Line(writer: Self.writer(event.source, in: sources), text: event.text, outer: outer)
+      let line = ResavedLine(writer: Self.writer(event.source, in: sources), text: event.text, outer: outer)
       if starts.contains(position) { save[line.writer] = position }
       var count = counts[line] ?? (0, 0, 0)
       if count.save != save[line.writer] ?? 0 { count = (max(count.earlier, count.now), 0, save[line.writer] ?? 0) }
@@ -36,7 +36,11 @@ extension Classified {
     var rest = removing(copies)
     let repeated = Set(copies.map { Self.writer(events[$0].source, in: sources) })
     rest.readings.removeAll { reading in
-      let time = Line(writer: Self.writer(reading.source, in: sources), text: "", outer: reading.stamp ?? reading.outer)
+      let time = ResavedLine(
+        writer: Self.writer(reading.source, in: sources),
+        text: "",
+        outer: reading.stamp ?? reading.outer
+      )
       return repeated.contains(time.writer) && !copiedTimes.insert(time).inserted
     }
     return rest

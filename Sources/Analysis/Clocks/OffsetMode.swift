@@ -10,7 +10,7 @@ struct OffsetMode: Hashable {
   private typealias Edge = (at: Int64, change: Int)
 
   /// A range of offsets that equally many observations allow.
-  private struct Stretch {
+  private struct OffsetRange {
     var from: Int64
     var to: Int64
     var depth: Int
@@ -34,7 +34,7 @@ struct OffsetMode: Hashable {
   }
 
   /// All offsets from the lowest to the highest bound, in order.
-  private static func stretches(of intervals: [OffsetInterval]) -> [Stretch] {
+  private static func stretches(of intervals: [OffsetInterval]) -> [OffsetRange] {
     // Missing bounds are sorted apart, since their many digits would slow down the sorting of all.
     var (edges, far): ([Edge], [Edge]) = ([], [])
     edges.reserveCapacity(intervals.count * 2)
@@ -48,13 +48,13 @@ struct OffsetMode: Hashable {
     far.sort { $0.at < $1.at }
     edges.insert(contentsOf: far.prefix { $0.at < 0 }, at: 0)
     edges += far.drop { $0.at < 0 }
-    var stretches: [Stretch] = []
+    var stretches: [OffsetRange] = []
     stretches.reserveCapacity(edges.count)
     var depth = 0
     for (index, edge) in edges.enumerated() {
       depth += edge.change
       let next = index + 1 < edges.count ? edges[index + 1].at : edge.at + 1
-      if next > edge.at { stretches.append(Stretch(from: edge.at, to: next - 1, depth: depth)) }
+      if next > edge.at { stretches.append(OffsetRange(from: edge.at, to: next - 1, depth: depth)) }
     }
     return stretches
   }
@@ -69,7 +69,7 @@ struct OffsetMode: Hashable {
   }
 
   /// The most frequent offset; of several, the one nearest to zero.
-  private static func deepest(_ stretches: [Stretch]) -> Int? {
+  private static func deepest(_ stretches: [OffsetRange]) -> Int? {
     func distance(_ index: Int) -> Int64 { max(0, stretches[index].from, -stretches[index].to) }
     let best = stretches.indices.max { left, right in
       (stretches[left].depth, -distance(left), -left) < (stretches[right].depth, -distance(right), -right)

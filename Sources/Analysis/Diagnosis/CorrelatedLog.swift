@@ -18,7 +18,7 @@ public struct CorrelatedLog: Sendable, ReadsObservations {
   public let missingLogs: [Coverage]
   public let settings: [ObservedSetting]
   package let grounds: Grounds
-  package let troubles: [TroubleEpisode]
+  package let troubles: [RuleEpisode]
   package let risks: [RiskSpan]
   /// When members came back that an earlier part of the log had lost.
   public let returns: [String: Instant]
@@ -64,7 +64,7 @@ public struct CorrelatedLog: Sendable, ReadsObservations {
       .findings(beside: risks)
     grounds = stages.grounds(at: end, incidents, facts, findings: found, risks: risks, writes: writes)
     findings =
-      found + stages.objections(in: grounds, besides: found, facts, of: cluster)
+      found + stages.reservations(in: grounds, besides: found, facts, of: cluster)
       + stages.lostCommits(besides: incidents)
       + [ClientNotes(observations: observations, writes: writes).past(besides: facts)].compactMap(\.self)
     troubles = stages.troubles(in: lines, besides: incidents, findings, risks)

@@ -21,7 +21,7 @@ public struct CorrelationOptions: Hashable, Sendable {
   /// By which the rules for its bugs are chosen.
   package var patroniVersion: String?
   /// The troubles that earlier lines left open.
-  package var openTroubles: [TroubleEpisode] = []
+  package var openTroubles: [RuleEpisode] = []
   /// The lasting troubles of earlier lines.
   package var earlierRisks: [Incident] = []
   /// The last other incidents of earlier lines, in time order.

@@ -108,7 +108,7 @@ struct DiagnosisStages: ReadsObservations {
       grounds.probations[incident.id] = facts.draft.probation?.clause
     }
     if let end {
-      let reservations = Reservations(
+      let reservations = ReservationFinder(
         observations: observations,
         end: end,
         writes: writes,
@@ -116,8 +116,8 @@ struct DiagnosisStages: ReadsObservations {
         findings: findings,
         doubt: whole.doubt
       )
-      grounds.reservations = reservations.all
-      if !grounds.reservations.isEmpty {
+      grounds.foundReservations = reservations.all
+      if !grounds.foundReservations.isEmpty {
         (grounds.pastQuestions, grounds.failingClient) = (reservations.past, reservations.failingClient)
       }
     }
@@ -129,11 +129,11 @@ struct DiagnosisStages: ReadsObservations {
   }
 
   /// What rules out an all-clear, as further findings.
-  func objections(in grounds: Grounds, besides found: [Finding], _ facts: [IncidentFacts], of cluster: Cluster)
+  func reservations(in grounds: Grounds, besides found: [Finding], _ facts: [IncidentFacts], of cluster: Cluster)
     -> [Finding]
   {
     let faults = present?.faults.map(\.finding) ?? []
-    let others = grounds.objections.filter { !grounds.risks.contains($0) && !faults.contains($0) }
+    let others = grounds.reservations.filter { !grounds.risks.contains($0) && !faults.contains($0) }
     return faults + Self.untold(others, besides: found, facts, members: cluster.members.map(\.name))
   }
 
@@ -148,7 +148,7 @@ struct DiagnosisStages: ReadsObservations {
 
   /// The lines that rules of the parser files match, without those that a lasting trouble tells.
   func troubles(in lines: TroubleReader, besides incidents: [Incident], _ findings: [Finding], _ risks: [RiskSpan])
-    -> [TroubleEpisode]
+    -> [RuleEpisode]
   {
     let cited = Self.evidence(of: incidents, findings)
     return lines.episodes(after: options.openTroubles, citing: cited, incidents: incidents).map { trouble in
@@ -189,9 +189,9 @@ struct DiagnosisStages: ReadsObservations {
     return cited
   }
 
-  /// The objections to an all-clear that neither another finding nor an open incident tells, as sentences.
+  /// The reservations to an all-clear that neither another finding nor an open incident tells, as sentences.
   private static func untold(
-    _ objections: [Finding],
+    _ reservations: [Finding],
     besides findings: [Finding],
     _ incidents: [IncidentFacts],
     members: [String]
@@ -207,13 +207,13 @@ struct DiagnosisStages: ReadsObservations {
     let lost = Set(
       open.flatMap { $0.draft.lostMembers + [$0.subject].compactMap(\.self) }
     )
-    return objections.filter { cited.isDisjoint(with: $0.evidence) && !lost.contains($0.member ?? "") }.map {
-      objection in
-      var finding = objection
-      finding.member = Unnamed.name(objection.member)
-      let word = objection.summary.prefix { $0 != " " }
+    return reservations.filter { cited.isDisjoint(with: $0.evidence) && !lost.contains($0.member ?? "") }.map {
+      reservation in
+      var finding = reservation
+      finding.member = Unnamed.name(reservation.member)
+      let word = reservation.summary.prefix { $0 != " " }
       if word.allSatisfy(\.isLetter), !members.contains(String(word)) {
-        finding.summary = objection.summary.capitalised
+        finding.summary = reservation.summary.capitalised
       }
       return finding
     }

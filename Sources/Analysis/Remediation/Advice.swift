@@ -38,7 +38,7 @@ struct Advice {
   init(atEndOf incidents: [IncidentOutlook], besides findings: [Finding], end: EndState?, _ context: AdviceContext) {
     let open = incidents.filter { $0.status != .resolved }
     let outside = IncidentOutlook(outside: findings)
-    let weak = end?.weaknesses.compactMap { Unnamed.name($0.member) } ?? []
+    let weak = end?.memberReservations.compactMap { Unnamed.name($0.member) } ?? []
     let astray = context.members.filter { member in
       let missesLeader = member.isAgentAlive && member.condition == .running && member.cannotConnect
       return member.isCutOff || member.cannotFollow && !member.condition.isGood || missesLeader && !context.isLeaderNew

@@ -5,7 +5,7 @@ import Model
 /// The steps that the rules for log lines advise.
 extension NotableLines {
   /// The deciding trouble, and the steps that the guarded remedies lack.
-  func answers(besides plan: [GuardedStep], in report: Report) -> (deciding: TroubleEpisode?, steps: [KnownStep]) {
+  func answers(besides plan: [GuardedStep], in report: Report) -> (deciding: RuleEpisode?, steps: [KnownStep]) {
     let due = choice.troubles.filter { ($0.isUrgent || $0.isOpen && $0.isUsers) && needsStep($0, besides: plan) }
     // The title and the first step must speak of the same trouble.
     let titled = choice.troubles.first { $0.isCause && $0.isOpen && report.verdictParts.evidence.contains($0.first) }
@@ -31,14 +31,14 @@ extension NotableLines {
     return advice
   }
 
-  func mark(_ deciding: TroubleEpisode, in report: inout Report) {
+  func mark(_ deciding: RuleEpisode, in report: inout Report) {
     var line = words.notable(deciding)
     report.notable.removeAll { $0 == line }
     line.deciding = true
     report.notable.insert(line, at: 0)
   }
 
-  private func step(for trouble: TroubleEpisode, isClear: Bool) -> KnownStep? {
+  private func step(for trouble: RuleEpisode, isClear: Bool) -> KnownStep? {
     guard let advice = words.advice(trouble) else { return nil }
     let isDue = !isClear && (trouble.isOpen || choice.openIncident != nil || choice.log.incidents.isEmpty)
     let answers: [FindingCode] = choice.problems.contains(trouble) ? [.knownProblem] : []
@@ -51,7 +51,7 @@ extension NotableLines {
     )
   }
 
-  private func needsStep(_ trouble: TroubleEpisode, besides plan: [GuardedStep]) -> Bool {
+  private func needsStep(_ trouble: RuleEpisode, besides plan: [GuardedStep]) -> Bool {
     if trouble.isUsers { return true }
     let isInRepair = choice.log.grounds.end?.members.contains { $0.name == trouble.member && $0.isInRepair } == true
     if isInRepair, trouble.answer.remedies.contains(RemedyCode.reinitMember.rawValue) { return false }
@@ -68,7 +68,7 @@ extension NotableLines {
   }
 }
 
-extension TroubleEpisode {
+extension RuleEpisode {
   fileprivate var isUsers: Bool { answer.rule?.isUsers == true }
 
   fileprivate var stopsMember: Bool {
@@ -79,7 +79,7 @@ extension TroubleEpisode {
 
 extension [GuardedStep] {
   /// Whether a guarded remedy among them does what the trouble's advice would say.
-  fileprivate func answers(_ trouble: TroubleEpisode, advice: String) -> Bool {
+  fileprivate func answers(_ trouble: RuleEpisode, advice: String) -> Bool {
     if contains(where: { $0.ruleAdvice == advice }) { return true }
     let isOfStart = trouble.answer.breaks != nil && trouble.component.role.isOnNode
     return contains { step in

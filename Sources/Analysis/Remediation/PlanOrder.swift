@@ -1,7 +1,7 @@
 import Model
 
 /// First what endangers data, then the broken links from the client inwards, then redundancy.
-private enum Stage: Comparable {
+private enum PlanRank: Comparable {
   case lastCopy, secondPrimary, data, pooler, route, lock, disk, server, members, lateRoute
   /// A copy takes long, so it delays only the member that it is of.
   case copies, copiedMembers
@@ -18,7 +18,7 @@ extension Advice {
     let mayOthersRun =
       context.members.contains { $0.name != context.leader && !$0.runtime.isHalted } || context.members.count < 2
     let hasRival = mayOthersRun && !context.isStackStopped
-    func stage(of step: GuardedStep) -> Stage {
+    func stage(of step: GuardedStep) -> PlanRank {
       switch step.code {
       // A fenced pod starts again and may be rewound.
       case .salvageDivergedWrites where fencedPods.contains(step.member): .lastCopy

@@ -11,7 +11,7 @@ protocol RemedyDefinition: Sendable {
   static func remedies(in advice: Advice) -> [Step]
 
   /// Whether a live cluster still needs the remedy.
-  static func check(_ question: Question) -> Decision
+  static func check(_ question: Question) -> RemedyAnswer
 }
 
 extension RemedyDefinition {

@@ -3,7 +3,7 @@ package import Model
 /// Each track of a cluster at the end of the log.
 package struct EndState: Sendable {
   /// Why the track of writes does not end in `work`.
-  package enum Doubt: Sendable {
+  package enum UnprovenWrites: Sendable {
     /// A clause on what keeps clients from a primary that may run.
     case obstacle(String)
     /// A clause on a client that may hang, or may have been stopped.
@@ -28,7 +28,7 @@ package struct EndState: Sendable {
   package let agentName: String
   package var kind = Kind.primary
   package var writes: Belief<Writes>?
-  package var doubt: Doubt?
+  package var doubt: UnprovenWrites?
   package var members: [MemberEnd] = []
   package var isLockFree = false
   /// Whether the last table of the members, which no later line outdates, has no leader.
@@ -74,14 +74,14 @@ package struct EndState: Sendable {
   }
 
   /// For each member on which a failover could not rely, why; a summary can follow "but".
-  package var weaknesses: [Finding] {
+  package var memberReservations: [Finding] {
     let unanswered = members.filter {
       present?.member($0.name)?.isKnown != true
     }
-    return (present?.faults.map(\.finding) ?? []) + unanswered.compactMap(weakness)
+    return (present?.faults.map(\.finding) ?? []) + unanswered.compactMap(reservation)
   }
 
-  private func weakness(of member: MemberEnd) -> Finding? {
+  private func reservation(of member: MemberEnd) -> Finding? {
     func finding<Value>(_ code: FindingCode, _ belief: Belief<Value>, _ clause: (_ time: String) -> String) -> Finding {
       Finding(code, member: member.name, by: belief.evidence, clause(belief.since.timeOfDay))
     }

@@ -82,7 +82,7 @@ struct DecisionTableTests {
 
   // MARK: - What happened since the report
 
-  private func reinit(_ history: [Promotion]?, timeline: Int) -> Decision {
+  private func reinit(_ history: [HistoryEntry]?, timeline: Int) -> RemedyAnswer {
     Scenario(target: .diverged, others: .leaderHeard).question(
       Samples.remedy(.reinitMember),
       findings: [Samples.finding(.timelineSplit, "pg1")]
@@ -94,13 +94,13 @@ struct DecisionTableTests {
 
   @Test("a member that led since the report may have writes that the report does not know")
   func ledSince() {
-    let end = Promotion(from: 4, lsn: LSN(bytes: 0x500_0000), at: Samples.start, leader: "pg2")
-    let others = [Promotion(from: 5, leader: "pg3"), Promotion(from: 6, leader: "pg2")]
+    let end = HistoryEntry(from: 4, lsn: LSN(bytes: 0x500_0000), at: Samples.start, leader: "pg2")
+    let others = [HistoryEntry(from: 5, leader: "pg3"), HistoryEntry(from: 6, leader: "pg2")]
     #expect(reinit([end] + others, timeline: 7).answer == .stillNeeded)
-    let own = [Promotion(from: 5, leader: "pg1"), Promotion(from: 6, leader: "pg2")]
+    let own = [HistoryEntry(from: 5, leader: "pg1"), HistoryEntry(from: 6, leader: "pg2")]
     #expect(reinit([end] + own, timeline: 7).answer == .nowDangerous)
     #expect(reinit(nil, timeline: 7).answer == .cannotTell)
-    let unnamed = [Promotion(from: 5), Promotion(from: 6, leader: "pg2")]
+    let unnamed = [HistoryEntry(from: 5), HistoryEntry(from: 6, leader: "pg2")]
     #expect(reinit([end] + unnamed, timeline: 7).answer == .cannotTell)
   }
 
@@ -135,7 +135,7 @@ struct DecisionTableTests {
 
   @Test("the candidate for a promotion is the member with the most WAL")
   func candidates() {
-    func decision(_ other: UInt64) -> Decision {
+    func decision(_ other: UInt64) -> RemedyAnswer {
       let remedy = Samples.remedy(.promoteManually, "Promote pg1 by hand if pg9 cannot be brought back.")
       return Scenario(target: .notStreaming, others: .nobody).question(remedy) { cluster in
         cluster.update("pg2") { $0.position = Fact(LSN(bytes: other), .postgresql) }

@@ -45,7 +45,7 @@ struct Scenario: CustomStringConvertible, Sendable {
     var cluster = ObservedCluster(scope: "main", isPaused: isPaused, askedAt: Samples.now)
     if others != .unknown { cluster.listedBy = .dcs }
     // Timeline 4 ended at 0/5000000.
-    cluster.history = [Promotion(from: 4, lsn: LSN(bytes: 0x500_0000), at: Samples.start, leader: "pg2")]
+    cluster.history = [HistoryEntry(from: 4, lsn: LSN(bytes: 0x500_0000), at: Samples.start, leader: "pg2")]
     cluster.members = [member1, member2, member3].compactMap { $0 }
     if target == .leads { cluster.lockHolders = [Fact("pg1", .dcs)] }
     switch others {

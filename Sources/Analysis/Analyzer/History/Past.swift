@@ -9,7 +9,7 @@ struct Past: Sendable {
   /// Only the return of their trouble changes them.
   var closed: [Incident] = []
   private(set) var open: [OpenIncident] = []
-  private(set) var troubles: [TroubleEpisode] = []
+  private(set) var troubles: [RuleEpisode] = []
   /// The lasting troubles that are not over, which the next lines tell again.
   private var lasting: [Incident] = []
   /// The last incidents, which the next lines may continue, in time order.
@@ -131,7 +131,7 @@ struct Past: Sendable {
       grounds.incidents.insert(awaited.incident, at: 0)
       grounds.probations[awaited.incident.id] = awaited.probation
     }
-    var past = Grounds.Past()
+    var past = Grounds.EarlierParts()
     (past.retired, past.silence) = (retired, silence)
     let well = report.cluster.members.filter { $0.stateAtEnd.isFine && log.doubted[$0.name] == nil }.map(\.name)
     past.unhealed =

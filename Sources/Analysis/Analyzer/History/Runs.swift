@@ -17,7 +17,7 @@ struct Runs: Sendable {
   /// The seconds around each moment of an incident in which events stay.
   private static let margin = 60.0
 
-  private struct Series: Hashable {
+  private struct RunKey: Hashable {
     let source: SourceID
     let message: String
     let subject: Int
@@ -58,7 +58,7 @@ struct Runs: Sendable {
     let old = events.indices.filter { order.places[$0] ?? end < end }.sorted {
       order.places[$0] ?? 0 < order.places[$1] ?? 0
     }
-    let all = Dictionary(grouping: old) { Series(events[$0]) }.values.filter { $0.count > 2 * Self.edge }
+    let all = Dictionary(grouping: old) { RunKey(events[$0]) }.values.filter { $0.count > 2 * Self.edge }
     func time(_ position: Int) -> Instant { order.instant(at: order.places[position] ?? 0) }
     // The messages of a loop must break off together, or the one that goes on would seem to end it.
     let edge = foldsTrouble ? 1 : Self.edge

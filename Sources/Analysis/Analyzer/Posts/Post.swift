@@ -8,12 +8,12 @@ import Reading
 /// A short input, cut into its parts: logs, configurations, and what a person wrote around them.
 struct Post {
   struct Line {
-    enum Part { case record, other, empty, prose, configuration }
+    enum Content { case record, other, empty, prose, configuration }
 
     fileprivate(set) var source: SourceID
     let number: Int
     let text: String
-    var part: Part
+    var part: Content
     /// Nil for a line that a collector wrote, which is part of a log in any case.
     fileprivate let path: String?
     /// The name by which an agent calls itself in it.
@@ -196,7 +196,7 @@ struct Post {
     for index in run where lines[index].part != .empty { lines[index].part = .configuration }
   }
 
-  func count(of part: Line.Part) -> Int { lines.count { $0.part == part } }
+  func count(of part: Line.Content) -> Int { lines.count { $0.part == part } }
 
   /// As in `Patroni version: 4.0.6`, or in the output of `patroni --version`.
   var patroniVersion: String? {

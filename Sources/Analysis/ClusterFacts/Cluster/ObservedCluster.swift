@@ -15,7 +15,7 @@ package struct ObservedCluster: Hashable, Sendable {
   /// The age of a saved list, in seconds.
   var listAge: Double?
   package var isPaused: Bool?
-  package var history: [Promotion] = []
+  package var history: [HistoryEntry] = []
   package var configuration: DynamicConfiguration?
   /// When the cluster was queried, by this machine's clock.
   package var askedAt: Instant?

@@ -28,7 +28,7 @@ public struct PatroniAnswers: Hashable, Sendable {
   public var givenName: String?
   public var facts: AgentFacts?
   public var listing: Listing?
-  public var history: [Promotion]?
+  public var history: [HistoryEntry]?
   public var configuration: DynamicConfiguration?
   public var unanswered: Unanswered?
   /// Requests that failed, as part of a sentence.
@@ -48,9 +48,9 @@ public struct SavedFile: Hashable, Sendable {
   /// Seconds since the file was written; nil if unknown.
   public var age: Double?
   public var listing: Listing?
-  public var history: [Promotion]?
+  public var history: [HistoryEntry]?
 
-  public init(name: String, age: Double? = nil, listing: Listing? = nil, history: [Promotion]? = nil) {
+  public init(name: String, age: Double? = nil, listing: Listing? = nil, history: [HistoryEntry]? = nil) {
     self.name = name
     self.age = age
     self.listing = listing

@@ -52,7 +52,7 @@ public struct Listing: Hashable, Sendable {
 }
 
 /// An entry of Patroni's history (`GET /history`, `patronictl history --format json`).
-public struct Promotion: Hashable, Sendable {
+public struct HistoryEntry: Hashable, Sendable {
   /// The timeline that ended.
   public var from: Int
   /// Where it ended.

@@ -87,11 +87,11 @@ public enum PatroniReader {
   }
 
   /// Parses `GET /history` or `patronictl history --format json`; nil for other JSON.
-  public static func history(_ json: JSONValue) -> [Promotion]? {
+  public static func history(_ json: JSONValue) -> [HistoryEntry]? {
     guard let rows = json.elements else { return nil }
-    let promotions = rows.suffix(mostPromotions).compactMap { row -> Promotion? in
+    let promotions = rows.suffix(mostPromotions).compactMap { row -> HistoryEntry? in
       guard let from = timeline(row[0] ?? row["TL"]) else { return nil }
-      return Promotion(
+      return HistoryEntry(
         from: from,
         lsn: (row[1] ?? row["LSN"])?.lsn,
         at: (row[3] ?? row["Timestamp"])?.shortText.flatMap { Instant(rfc3339: $0) },

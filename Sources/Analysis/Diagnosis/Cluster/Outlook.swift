@@ -6,7 +6,7 @@ package struct Outlook: Sendable {
   package var lockWait: LockWait?
   /// By the incident's id, the phase that reports have only once it has ended.
   package var pendingPhases: [String: Phase] = [:]
-  package var concern: Concern?
+  package var openTrouble: OpenTrouble?
   /// By the incident's id, until when its trouble may still pass as everyday noise or maintenance.
   package var suspicions: [String: Instant] = [:]
 
@@ -15,7 +15,7 @@ package struct Outlook: Sendable {
 
   package init?(of log: CorrelatedLog, _ report: Report, sources: [SourceSummary], after earlier: Chain?) {
     guard let end = log.grounds.end else { return nil }
-    concern = log.concern(in: report)
+    openTrouble = log.openTrouble(in: report)
     hasHeartbeats = log.tracks.agents.values.contains(where: \.pace.isObserved)
     let programs = sources.flatMap { source in source.components.map { (source.source, $0) } }
     chain =

@@ -29,7 +29,7 @@ extension Present {
   }
 
   /// Whether the part that it breaks works; lines that keep coming may be about what was not asked.
-  func isOver(_ trouble: TroubleEpisode) -> Bool {
+  func isOver(_ trouble: RuleEpisode) -> Bool {
     guard trouble.answer.risk == nil, trouble.pace == nil || trouble.answer.rank == .symptom else { return false }
     return switch trouble.answer.breaks {
     case .agent, .server, .replication:

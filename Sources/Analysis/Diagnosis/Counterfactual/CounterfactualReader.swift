@@ -21,7 +21,7 @@ struct CounterfactualReader: Sendable {
     }
     let taken = values.adjustedByPatroni
     let stop = WritesStop(facts: path.facts, graph: graph, values: taken)
-    let replay = Replay(graph: graph, values: taken)
+    let replay = WaitReplay(graph: graph, values: taken)
     let below = max(0, duration - (outage.minimum ?? duration))
     let above = max(0, (outage.maximum ?? duration) - duration)
     if stop.isAvoided {
@@ -71,7 +71,7 @@ struct CounterfactualReader: Sendable {
   }
 
   /// The waits of the actual and the recalculated critical path, in the order of the graph.
-  private func segments(of replay: Replay, after stop: WritesStop, graph: WaitGraph) -> [WhatIfSegment] {
+  private func segments(of replay: WaitReplay, after stop: WritesStop, graph: WaitGraph) -> [WhatIfSegment] {
     let recorded = graph.parts
     let parts = replay.parts(from: stop.shift.likely)
     var isFirst = true

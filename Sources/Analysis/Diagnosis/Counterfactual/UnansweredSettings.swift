@@ -4,7 +4,7 @@ import Model
 struct UnansweredSettings: Sendable {
   let graph: WaitGraph
   let stop: WritesStop
-  let replay: Replay
+  let replay: WaitReplay
   let hypotheses: [HypotheticalSetting]
 
   func sentences() -> [String] {

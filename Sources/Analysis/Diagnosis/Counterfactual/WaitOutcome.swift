@@ -27,7 +27,7 @@ struct WaitOutcomeReader: Sendable {
     case .haLoop: return haLoop(recorded, isShifted)
     case .crashRecovery: return crashRecovery(wait, recorded)
     case .receiver(let inNameLookup): return receiver(recorded, inNameLookup)
-    case .checksUp: return CheckOutcome(values: values).up(recorded: recorded, isShifted: isShifted)
+    case .checksUp: return HealthCheckOutcome(values: values).up(recorded: recorded, isShifted: isShifted)
     case .poolRetry(let attempts):
       return PoolOutcome(values: values, attempts: attempts, zero: graph.from)
         .outcome(recorded: recorded, from: start, isShifted: isShifted)

@@ -32,7 +32,7 @@ struct WritesStop: Sendable {
   /// Judges a primary that kept running for some seconds after the fault, until the proxy marked it DOWN.
   private mutating func judgeExclusion(after seconds: Double, by down: Occurrence, values: SettingValues) {
     settings = [.inter, .fastinter, .fall, .timeoutCheck]
-    guard let outcome = CheckOutcome(values: values).down(recorded: seconds, by: down) else { return }
+    guard let outcome = HealthCheckOutcome(values: values).down(recorded: seconds, by: down) else { return }
     shift = outcome.length - Estimate(seconds)
     reason = outcome.reason
   }

@@ -40,7 +40,7 @@ struct FindingDetectors {
 /// What `failscope explain` says about the words that describe an incident.
 public let incidentMeanings: [CodeMeaning] = [
   [IncidentClassifier.meanings], PhaseReader.meanings, RootCauseReader.meanings,
-  FindingDetectors.meanings, [LogFindings.meanings, Reservations.meanings, RiskSpan.meanings],
+  FindingDetectors.meanings, [LogFindings.meanings, ReservationFinder.meanings, RiskSpan.meanings],
 ].joined().flatMap(\.meanings)
 
 extension IncidentFacts {

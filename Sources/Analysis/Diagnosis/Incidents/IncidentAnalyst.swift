@@ -10,7 +10,7 @@ struct IncidentAnalyst: Sendable {
   let options: CorrelationOptions
 
   /// The incident for the report; `remediation` is left empty.
-  func incident(followedBy sequel: Sequel? = nil) -> Incident {
+  func incident(followedBy sequel: LaterTracks? = nil) -> Incident {
     let own = ownIncident(followedBy: sequel)
     let earlier = facts.draft.precedents.map(\.incident)
     guard let first = earlier.first else { return own }
@@ -28,7 +28,7 @@ struct IncidentAnalyst: Sendable {
   }
 
   /// Without the rounds whose lines were discarded.
-  private func ownIncident(followedBy sequel: Sequel?) -> Incident {
+  private func ownIncident(followedBy sequel: LaterTracks?) -> Incident {
     var impact = ImpactReader(facts: facts).impact(present: options.present)
     if let present = options.present { impact.lostWrites.learn(from: present, about: facts) }
     let findings = FindingDetectors(facts: facts, lostWrites: impact.lostWrites).findings()

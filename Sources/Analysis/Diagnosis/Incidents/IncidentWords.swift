@@ -9,7 +9,7 @@ struct IncidentWords {
   let findings: [Finding]
   /// Whether more lines follow than those that are known here.
   let goesOn: Bool
-  let sequel: Sequel?
+  let sequel: LaterTracks?
 
   var title: String {
     if !impact.otherWriteOutages.isEmpty, impact.writeOutage?.to != nil, let total = impact.secondsWithoutWrites {

@@ -1,7 +1,7 @@
 package import Model
 
 /// What the tracks of later lines show of an incident that was open where its own lines end.
-struct Sequel: Sendable {
+struct LaterTracks: Sendable {
   /// When its lost members were back.
   var returns: [String: Instant] = [:]
   /// Nil while it is open.
@@ -65,7 +65,7 @@ package struct OpenIncident: Sendable {
       guard let back = later.returns[member], back >= loss else { continue }
       (next.returns[member], next.losses[member]) = (back, nil)
     }
-    var sequel = Sequel(returns: next.returns, lastAt: later.log.lastAt)
+    var sequel = LaterTracks(returns: next.returns, lastAt: later.log.lastAt)
     sequel.doWritesFail = state.writes?.current == .fail
     let awaited = afterSilence ? nil : rounds
     let isExpected = awaited?.isExpected(at: sequel.lastAt) == true

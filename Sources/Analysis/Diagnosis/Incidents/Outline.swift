@@ -3,7 +3,7 @@ import Model
 /// All that decides whether an incident and the next one are the same trouble; it holds no events.
 struct Outline: Hashable, Sendable {
   /// What the rounds of one trouble have in common.
-  struct Fault: Hashable, Sendable {
+  struct RecurringFault: Hashable, Sendable {
     let kind: Disturbance.Kind
     let member: String?
     let isShortage: Bool
@@ -28,7 +28,7 @@ struct Outline: Hashable, Sendable {
   }
 
   /// Nil if it cannot recur.
-  let fault: Fault?
+  let fault: RecurringFault?
   let start: Instant
   /// When clients could work again; nil if nothing can follow it.
   var end: Instant?
@@ -39,7 +39,7 @@ struct Outline: Hashable, Sendable {
   private let isRestart: Bool
 
   init(of draft: IncidentDraft, isRequested: Bool) {
-    let fault = isRequested ? nil : Fault(of: draft)
+    let fault = isRequested ? nil : RecurringFault(of: draft)
     let rounds = TroubleRounds(all: fault?.rounds(in: draft) ?? []) ?? TroubleRounds(draft.trouble)
     (self.fault, self.rounds) = (fault, rounds)
     (start, end) = (draft.start, draft.serviceEnd)

@@ -21,7 +21,7 @@ struct Recurrence: ReadsObservations {
       precedents.map { Series(outline: $0.outline, precedents: [$0]) }
       + fresh.map { Series(outline: outline(of: $0), drafts: [$0]) }
     var series: [Series] = []
-    var running: [Outline.Fault: Int] = [:]
+    var running: [Outline.RecurringFault: Int] = [:]
     for next in singles {
       let fault = next.outline.fault
       running = running.filter { !next.outline.interrupts(series[$0.value].outline) }

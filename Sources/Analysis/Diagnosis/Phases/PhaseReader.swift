@@ -7,7 +7,7 @@ struct PhaseReader {
 
   let facts: IncidentFacts
   let path: CriticalPath
-  let sequel: Sequel?
+  let sequel: LaterTracks?
   var milestones: Milestones { facts.milestones }
 
   /// All phases in time order.

@@ -4,9 +4,9 @@ package import Model
 package struct TroubleChoice {
   package let log: CorrelatedLog
   /// The most telling first.
-  package let troubles: [TroubleEpisode]
+  package let troubles: [RuleEpisode]
   /// The most frequent first.
-  let noise: [TroubleEpisode]
+  let noise: [RuleEpisode]
   /// Whether somebody chose the lines, and may be asking about any of them.
   private let isPaste: Bool
 
@@ -16,7 +16,7 @@ package struct TroubleChoice {
     self.log = log
     let isPaste = isPost || log.silences.isExcerpt
     self.isPaste = isPaste
-    var (told, noise) = ([TroubleEpisode](), [TroubleEpisode]())
+    var (told, noise) = ([RuleEpisode](), [RuleEpisode]())
     let tasks = log.troubles.filter { $0.isOpen && $0.answer.namesTask }
     for var trouble in log.troubles {
       // A server that still starts does not answer, and the start says why.
@@ -38,7 +38,7 @@ package struct TroubleChoice {
   package var isExplained: Bool { (openIncident ?? log.incidents.last).map { $0.rootCause.code != .unknown } ?? false }
 
   /// `hasCure` is said of the plan, and `isClear` of the verdict.
-  package func deciding(hasCure: Bool, isClear: Bool) -> TroubleEpisode? {
+  package func deciding(hasCure: Bool, isClear: Bool) -> RuleEpisode? {
     let told = troubles.filter {
       $0.answer.rank != .harmless && !$0.isPassing && ($0.severity != .info || $0.answer.rule != nil)
         && !($0.isMinor && $0.isOpen && !isClear)
@@ -52,7 +52,7 @@ package struct TroubleChoice {
   }
 
   /// Whether it is a symptom that a rewind, or a start or takeover of the last seconds, is about to end.
-  private func isPartOfRecovery(_ trouble: TroubleEpisode) -> Bool {
+  private func isPartOfRecovery(_ trouble: RuleEpisode) -> Bool {
     guard !trouble.isCause, trouble.hasEvent, let incident = openIncident else { return false }
     if log.grounds.end?.members.contains(where: {
       $0.name == trouble.member && ($0.isInRepair || hasJustReturned($0.name, in: incident)) && $0.start == nil
@@ -66,7 +66,7 @@ package struct TroubleChoice {
   }
 
   /// Whether it breaks nothing, and came while all was well or at an unknown time, so that it explains no incident.
-  private func isBackground(_ trouble: TroubleEpisode) -> Bool {
+  private func isBackground(_ trouble: RuleEpisode) -> Bool {
     guard !isPaste, let incident = openIncident, trouble.answer.isKnown, !trouble.answer.isLasting,
       !trouble.answer.isGrave, !trouble.closesEntrance
     else { return false }
@@ -84,7 +84,7 @@ package struct TroubleChoice {
   }
 
   /// Whether a standby, or a program on the clients' way, only misses a primary whose loss the incident tells.
-  private func isEchoOfLoss(_ trouble: TroubleEpisode) -> Bool {
+  private func isEchoOfLoss(_ trouble: RuleEpisode) -> Bool {
     guard !trouble.isCause, !trouble.closesEntrance, let incident = openIncident,
       [.primaryOutage, .failover, .switchover].contains(incident.kind),
       isExplained || !isPaste && incident.kind != .primaryOutage
@@ -98,7 +98,7 @@ package struct TroubleChoice {
     } ?? true
   }
 
-  private func reason(for incident: Incident, among open: [TroubleEpisode], hasCure: Bool) -> TroubleEpisode? {
+  private func reason(for incident: Incident, among open: [RuleEpisode], hasCure: Bool) -> RuleEpisode? {
     let best = open.first { isPaste || $0.isBreaking || $0.isCause && $0.began >= incident.startedAt }
     guard let best, isPaste || !isExplained || !hasCure else {
       // Other incidents have a timeline, which tells their lines.
@@ -114,7 +114,7 @@ package struct TroubleChoice {
   }
 
   /// Whether it is open although no track knows it, or came just before an incident without a known cause.
-  private func isNews(_ trouble: TroubleEpisode, beside incident: Incident) -> Bool {
+  private func isNews(_ trouble: RuleEpisode, beside incident: Incident) -> Bool {
     let isUnknownError = !trouble.answer.isKnown && trouble.isError
     if trouble.isOpen, !trouble.hasEvent, isUnknownError || trouble.isUrgent || openIncident == nil && trouble.isAside {
       return true
@@ -131,7 +131,7 @@ package struct TroubleChoice {
   }
 
   /// The most serious first.
-  var listed: [TroubleEpisode] {
+  var listed: [RuleEpisode] {
     let isExcerpt = log.silences.isExcerpt
     let left = troubles.filter { trouble in
       guard !trouble.isCited, trouble.isOpen || trouble.answer.rule?.until.isEmpty != false else { return false }
@@ -148,7 +148,7 @@ package struct TroubleChoice {
   }
 
   /// Causes that their signs name exactly; a harmless line is told only if there is nothing else to say.
-  package var problems: [TroubleEpisode] {
+  package var problems: [RuleEpisode] {
     let isUnclear = log.incidents.isEmpty && log.grounds.end?.isAtWork != true
     if isUnclear, log.log.isQuiet(in: .always), troubles.allSatisfy({ $0.answer.rank == .harmless }) {
       return Array(
@@ -166,7 +166,7 @@ package struct TroubleChoice {
   }
 
   /// Trouble that came and went within an incident belongs to that one, however soon the next one follows.
-  package func incident(of trouble: TroubleEpisode) -> Int? {
+  package func incident(of trouble: RuleEpisode) -> Int? {
     let own = log.incidents.lastIndex {
       !trouble.isOpen && trouble.severity != .critical && $0.status == .resolved && $0.startedAt <= trouble.began
         && trouble.latest <= $0.endedAt ?? $0.startedAt
@@ -181,7 +181,7 @@ package struct TroubleChoice {
   }
 }
 
-extension TroubleEpisode {
+extension RuleEpisode {
   package var isCause: Bool { answer.rank == .cause }
   package var isUrgent: Bool { isOpen && isCause && severity == .critical }
   fileprivate var isError: Bool { answer.level ?? .info >= .error }

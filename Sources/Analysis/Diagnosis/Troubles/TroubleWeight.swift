@@ -14,7 +14,7 @@ enum TroubleWeight {
 
 extension CorrelatedLog {
   /// `isPaste` says that somebody chose the lines, and may be asking about any of them.
-  func weight(of trouble: TroubleEpisode, isPaste: Bool) -> TroubleWeight {
+  func weight(of trouble: RuleEpisode, isPaste: Bool) -> TroubleWeight {
     let answer = trouble.answer
     let isBurst = trouble.pace ?? .infinity < Horizon.delay
     let hasWorkResumed =
@@ -23,7 +23,9 @@ extension CorrelatedLog {
     let isGrave = answer.isGrave && (!answer.isOfSession || isBurst) && !hasWorkResumed
     let isBreaking = answer.isLasting || isGrave || trouble.closesEntrance
     guard !isBreaking, !(trouble.isCited && !trouble.isAside),
-      !grounds.objections.contains(where: { $0.evidence.contains(trouble.first) || $0.evidence.contains(trouble.last) })
+      !grounds.reservations.contains(where: {
+        $0.evidence.contains(trouble.first) || $0.evidence.contains(trouble.last)
+      })
     else { return .full }
     guard let end = grounds.end, end.isAtWork else {
       // Sessions that keep failing may be the only sign of why nothing works.

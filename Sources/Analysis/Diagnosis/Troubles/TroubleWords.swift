@@ -29,7 +29,7 @@ package struct TroubleWords {
     )
   }
 
-  package func notable(_ trouble: TroubleEpisode) -> Notable {
+  package func notable(_ trouble: RuleEpisode) -> Notable {
     var line = Notable(
       evidence: trouble.first,
       count: trouble.count,
@@ -46,7 +46,7 @@ package struct TroubleWords {
     return line
   }
 
-  func finding(_ trouble: TroubleEpisode) -> Finding {
+  func finding(_ trouble: RuleEpisode) -> Finding {
     let isHarmless = trouble.answer.rank == .harmless
     let sentence = sentence(trouble)
     return Finding(
@@ -59,7 +59,7 @@ package struct TroubleWords {
     )
   }
 
-  package func advice(_ trouble: TroubleEpisode) -> String? {
+  package func advice(_ trouble: RuleEpisode) -> String? {
     if trouble.seemsForeign {
       return "By its name, this backend does not lead to PostgreSQL: check the program behind it."
     }
@@ -72,7 +72,7 @@ package struct TroubleWords {
       (best ?? all.first.map { "With Patroni, the step would be: " + $0 }).map { step($0, trouble.component, trouble) }
   }
 
-  private func sentence(_ trouble: TroubleEpisode) -> String {
+  private func sentence(_ trouble: RuleEpisode) -> String {
     let own = filled(trouble.answer.meaning(meaning(trouble.message)), trouble.component, trouble) + trouble.addition
     guard let fixes = trouble.answer.rule?.fixedIn, !fixes.isEmpty else { return own }
     return own
@@ -86,7 +86,7 @@ package struct TroubleWords {
     (command: "`etcdctl defrag", unless: "not answer", text: "A member does not answer during its defrag."),
   ]
 
-  func step(_ advice: String, _ writer: Component, _ trouble: TroubleEpisode? = nil) -> String {
+  func step(_ advice: String, _ writer: Component, _ trouble: RuleEpisode? = nil) -> String {
     let cautions = Self.cautions.filter { advice.contains($0.command) && !advice.contains($0.unless) }
     return ([filled(advice, writer, trouble)] + cautions.map(\.text)).joined(separator: " ")
   }
@@ -107,7 +107,7 @@ package struct TroubleWords {
       ? "a sound standby or a backup to take over (it led last, so keep its data)" : "new data (\(remedy))"
   }
 
-  private func filled(_ text: String, _ writer: Component, _ trouble: TroubleEpisode? = nil) -> String {
+  private func filled(_ text: String, _ writer: Component, _ trouble: RuleEpisode? = nil) -> String {
     guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
     let whole = text.replacing("{listing}", with: (ClusterManager(component: writer.name) ?? manager).listing)
       .replacing("{pg_hba}", with: accessRules).replacing("{new_data}", with: newData(for: trouble?.member))

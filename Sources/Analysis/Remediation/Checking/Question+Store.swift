@@ -18,7 +18,7 @@ extension ObservedCluster {
 }
 
 extension Question {
-  var storeNotQueried: Decision { notQueried("\(cluster.store) itself", tell: "Check the health of its members.") }
+  var storeNotQueried: RemedyAnswer { notQueried("\(cluster.store) itself", tell: "Check the health of its members.") }
 
   var storeCommands: [String] {
     let looks = ["endpoint health", "curl -sS", "nc -", " list", CommandBlock.check]

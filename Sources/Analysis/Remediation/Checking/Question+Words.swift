@@ -5,28 +5,28 @@ import Model
 
 extension Question {
   /// An answer with the command that lists the members.
-  func dangerous(_ reason: String) -> Decision { .dangerous(reason, look: [list]) }
+  func dangerous(_ reason: String) -> RemedyAnswer { .dangerous(reason, look: [list]) }
 
-  func unclear(_ reason: String, tell: String) -> Decision { .unclear(reason, tell: tell, look: [list]) }
+  func unclear(_ reason: String, tell: String) -> RemedyAnswer { .unclear(reason, tell: tell, look: [list]) }
 
-  var withoutTarget: Decision {
+  var withoutTarget: RemedyAnswer {
     unclear("The report does not name the member.", tell: "Read the log lines that the report cites.")
   }
 
   /// Of two primaries without a lock holder, either may be the right one.
-  var withoutLock: Decision {
+  var withoutLock: RemedyAnswer {
     unclear(
       "\(name) is a primary, and no source shows which member holds the leader lock.",
       tell: "Query Patroni: --patroni or --patronictl-list."
     )
   }
 
-  var withoutConfiguration: Decision {
+  var withoutConfiguration: RemedyAnswer {
     .unclear("No source shows Patroni's configuration.", tell: "Query Patroni: --patroni.", look: [showConfiguration])
   }
 
   /// The answer for a remedy that is done once the member leads or streams.
-  var decisionByCondition: Decision {
+  var decisionByCondition: RemedyAnswer {
     switch condition {
     case .settled(.streaming), .settled(.leader): .done("\(summary).")
     case .settled(.startFailed), .settled(.down): .needed("\(summary).")

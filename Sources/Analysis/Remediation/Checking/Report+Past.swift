@@ -5,7 +5,7 @@ extension Report {
   /// The promotions after the end of the report, from Patroni's history.
   ///
   /// None if the report has neither a timeline nor a time.
-  func promotionsSince(_ history: [Promotion]) -> [Promotion] {
+  func promotionsSince(_ history: [HistoryEntry]) -> [HistoryEntry] {
     if let timeline = cluster.timelineAtEnd { return history.filter { $0.from >= timeline } }
     guard let last = input.lastAt else { return [] }
     return history.filter { $0.at.map { $0 > last } ?? false }

@@ -16,7 +16,7 @@ struct Assurance {
 
 extension Assurance {
   init(of report: Report, end: EndState?) {
-    let faulty = (end?.weaknesses.map(\.member) ?? []) + (end?.present?.faults.map(\.member) ?? [])
+    let faulty = (end?.memberReservations.map(\.member) ?? []) + (end?.present?.faults.map(\.member) ?? [])
     let streaming = report.cluster.members.filter { $0.stateAtEnd == .streaming }.map(\.name)
     self.init(isAllClear: report.isClear, wellMembers: Set(streaming.filter { !faulty.contains($0) }))
   }

@@ -40,7 +40,7 @@ extension DataReplacement {
     )
   }
 
-  static func check(_ question: Question) -> Decision { question.newData }
+  static func check(_ question: Question) -> RemedyAnswer { question.newData }
 
   /// What `failscope explain` says about `check`.
   static var checked: String {
@@ -56,7 +56,7 @@ extension DataReplacement {
 
 extension Question {
   /// The member's data still has to be replaced.
-  var newData: Decision {
+  var newData: RemedyAnswer {
     if let refusal = refusalOfNewData { return refusal }
     switch condition {
     case .busy(let state): return unclear("\(name) is \(state).", tell: "Run the check again in a minute.")
@@ -77,12 +77,12 @@ extension Question {
       if plan.contains(.salvage) {
         reasons.append("This deletes transactions that only \(name) has: copy its data first if you need them.")
       }
-      return Decision(answer: .stillNeeded, reasons: reasons)
+      return RemedyAnswer(answer: .stillNeeded, reasons: reasons)
     }
   }
 
   /// Reasons not to replace the member's data.
-  private var refusalOfNewData: Decision? {
+  private var refusalOfNewData: RemedyAnswer? {
     guard target != nil else { return withoutTarget }
     if let danger = dangerToTarget { return danger }
     if condition == .settled(.streaming) {
@@ -101,7 +101,7 @@ extension Question {
   }
 
   /// Nothing may replace the data of the leader or of another primary.
-  private var dangerToTarget: Decision? {
+  private var dangerToTarget: RemedyAnswer? {
     if leader.name == target || cluster.lockHolders.contains(where: { $0.value == target }) {
       return dangerous("\(name) is the leader now: this would delete the cluster's current data.")
     }
@@ -112,7 +112,7 @@ extension Question {
   }
 
   /// If the data belongs to another cluster, a person must decide which one is right.
-  private var foreignData: Decision? {
+  private var foreignData: RemedyAnswer? {
     guard let own = member.systemIdentifier?.value,
       let others = leader.name.flatMap({ cluster.member($0).systemIdentifier?.value }), own != others
     else { return nil }
@@ -124,7 +124,7 @@ extension Question {
   }
 
   /// A member that led after the end of the report may have writes that no other member has.
-  var promotionOfTarget: Decision? {
+  var promotionOfTarget: RemedyAnswer? {
     let promotions = report.promotionsSince(cluster.history)
     let since = report.timelinesSince(leader) ?? 0
     if since > 0, promotions.count < since || promotions.contains(where: { $0.leader == nil }) {
@@ -138,7 +138,7 @@ extension Question {
     return target != nil && promotions.contains { $0.leader == target } ? ledSince : nil
   }
 
-  var ledSince: Decision {
+  var ledSince: RemedyAnswer {
     .dangerous(
       "\(name) was the leader for a time after the end of the report, and may have writes that no other member has. "
         + "Analyze the newer logs first.",

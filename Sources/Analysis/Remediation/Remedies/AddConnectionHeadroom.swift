@@ -69,7 +69,7 @@ enum AddConnectionHeadroom: SingleRemedy {
   }
 
   /// Peak load decides, not the current one.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let server = (question.target ?? question.leader.name).flatMap({ question.cluster.member($0).server }),
       let used = server.sessions, let most = server.settings["max_connections"].flatMap({ Int($0) }), most > 0
     else {

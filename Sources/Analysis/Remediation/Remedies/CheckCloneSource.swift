@@ -71,7 +71,7 @@ enum CheckCloneSource: SingleRemedy {
     }
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard question.target != nil else { return question.withoutTarget }
     guard question.condition == .busy("creating replica") else { return question.decisionByCondition }
     return question.unclear(

@@ -39,7 +39,7 @@ enum CheckWritableBeforeRouting: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.notQueried("the proxy", tell: "Read its haproxy.cfg and the clients' connection strings.")
   }
 

@@ -28,7 +28,7 @@ enum CollectMoreLogs: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.outOfReach("The report lacks logs.", tell: "Collect them, and run failscope analyze again.")
   }
 

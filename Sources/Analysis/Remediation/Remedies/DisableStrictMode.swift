@@ -30,7 +30,7 @@ enum DisableStrictMode: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let configuration = question.cluster.configuration else { return question.withoutConfiguration }
     let value = configuration["synchronous_mode_strict"]
     guard Question.isOn(value) else { return .done("synchronous_mode_strict is \(value ?? "not set").") }

@@ -31,7 +31,7 @@ enum EnableFailsafe: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let configuration = question.cluster.configuration else { return question.withoutConfiguration }
     let value = configuration["failsafe_mode"]
     return Question.isOn(value) ? .done("failsafe_mode is on.") : .needed("failsafe_mode is \(value ?? "not set").")

@@ -38,7 +38,7 @@ enum EnableRewind: SingleRemedy {
   }
 
   /// Pg_rewind needs data checksums or `wal_log_hints`.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let configuration = question.cluster.configuration else { return question.withoutConfiguration }
     let value = configuration["postgresql.use_pg_rewind"]
     guard Question.isOn(value) else { return .needed("use_pg_rewind is \(value ?? "not set").") }

@@ -32,7 +32,7 @@ enum EnableSynchronousMode: SingleRemedy {
   }
 
   /// `enable_synchronous_mode`: `on`, `true` or, since Patroni 4.0, `quorum`.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let configuration = question.cluster.configuration else { return question.withoutConfiguration }
     guard let mode = configuration["synchronous_mode"], mode == "quorum" || Question.isOn(mode) else {
       return .needed("synchronous_mode is \(configuration["synchronous_mode"] ?? "not set").")

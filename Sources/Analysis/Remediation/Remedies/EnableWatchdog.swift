@@ -59,7 +59,7 @@ enum EnableWatchdog: SingleRemedy {
   }
 
   /// Patroni reports only a watchdog that failed.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     let failed = question.cluster.members.filter { $0.agent?.isWatchdogFailed == true }.map(\.name)
     guard failed.isEmpty else { return .needed("The watchdog does not work on \(listText(failed)).") }
     return .unclear(

@@ -44,7 +44,7 @@ enum EnlargePool: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.notQueried("the pooler", tell: "Look at cl_waiting in SHOW POOLS on its console.")
   }
 }

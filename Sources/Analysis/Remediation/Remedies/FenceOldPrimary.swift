@@ -18,7 +18,7 @@ enum FenceOldPrimary: MemberRepair {
       See dual_primary, salvage_diverged_writes
     """
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard question.target != nil else { return question.withoutTarget }
     switch question.condition {
     case .settled(.leader):

@@ -37,7 +37,7 @@ enum FixArchiving: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let server = (question.target ?? question.leader.name).flatMap({ question.cluster.member($0).server })
     else {
       return .unclear("No source shows the state of WAL archiving.", tell: "Query PostgreSQL: --dsn.")

@@ -34,7 +34,7 @@ enum FixClock: RemedyDefinition {
   }
 
   /// Compares the clocks of all servers that answered.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let target = question.target else { return question.withoutTarget }
     let others = question.cluster.members.filter { $0.name != target }.compactMap { $0.server?.clockOffset }
     guard let own = question.member.server?.clockOffset, let first = others.first else {

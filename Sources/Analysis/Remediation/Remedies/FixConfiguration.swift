@@ -25,7 +25,7 @@ enum FixConfiguration: RemedyDefinition {
       + advice.concerned.compactMap { upstream(of: $0, in: advice) }
   }
 
-  static func check(_ question: Question) -> Decision { question.configuration }
+  static func check(_ question: Question) -> RemedyAnswer { question.configuration }
 
   /// The restore of a backup fails because of its settings or its archive.
   private static func restore(in advice: Advice) -> Step? {
@@ -279,7 +279,7 @@ enum FixConfiguration: RemedyDefinition {
 
 extension Question {
   /// A setting, a login or a file.
-  fileprivate var configuration: Decision {
+  fileprivate var configuration: RemedyAnswer {
     guard target != nil else { return withoutTarget }
     if let lower = lowerSetting { return .needed(lower) }
     if member.isReplayPaused?.value == true { return .needed("WAL replay on \(name) is paused.") }

@@ -32,5 +32,5 @@ enum FixDCSLatency: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision { question.storeNotQueried }
+  static func check(_ question: Question) -> RemedyAnswer { question.storeNotQueried }
 }

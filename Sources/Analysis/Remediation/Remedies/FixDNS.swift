@@ -35,7 +35,7 @@ enum FixDNS: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.outOfReach("Each host resolves names by itself.", tell: "Resolve the members' names on each host.")
   }
 }

@@ -109,7 +109,7 @@ enum FixKnownProblem: RemedyDefinition {
     advice.commands.execute("DO $$BEGIN RAISE LOG USING MESSAGE = $m$failscope: \(words)$m$; END$$", on: member)
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     .unclear("Only the log shows whether the problem is still there.", tell: "Run failscope on the newest lines.")
   }
 }

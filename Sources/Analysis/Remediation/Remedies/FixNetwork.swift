@@ -90,7 +90,7 @@ enum FixNetwork: RemedyDefinition {
   }
 
   /// Patroni knows its own connection to the DCS, not that of the proxy.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     if question.remedy.answers == [.replicationBroken] { return question.decisionByCondition }
     guard question.remedy.answers.contains(.dcsUnreachable), question.target != nil else {
       return .unclear(

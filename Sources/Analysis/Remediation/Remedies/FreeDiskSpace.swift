@@ -43,7 +43,7 @@ enum FreeDiskSpace: RemedyDefinition {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.outOfReach("PostgreSQL does not report how full its disk is.", tell: "Run df on \(question.name).")
   }
 

@@ -255,7 +255,7 @@ enum InspectCluster: RemedyDefinition {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.outOfReach("The report asked for the state of the cluster.", tell: "Read the member list above.")
   }
 }

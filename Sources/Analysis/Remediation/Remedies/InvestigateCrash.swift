@@ -63,7 +63,7 @@ enum InvestigateCrash: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.outOfReach(
       "PostgreSQL does not know why it crashed.",
       tell: "Read the kernel log and the core dumps of that time."

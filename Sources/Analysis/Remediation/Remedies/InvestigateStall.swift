@@ -76,7 +76,7 @@ enum InvestigateStall: RemedyDefinition {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     if question.remedy.commands.contains(where: { $0.hasPrefix(kernelLog) }) {
       return question.outOfReach("Patroni does not know why it stood still.", tell: "Read the kernel log of that time.")
     }

@@ -41,7 +41,7 @@ enum KeepMoreWAL: RemedyDefinition {
   }
 
   /// Compared with the value in the remedy's command.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let wanted = question.wantedSetting("wal_keep_size").flatMap(Question.megabytes) else {
       return .unclear(
         "The report does not advise a certain size.",

@@ -33,7 +33,7 @@ enum MemberSlotsTtl: SingleRemedy {
   }
 
   /// 30 min by default, since Patroni 4.0.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let configuration = question.cluster.configuration else { return question.withoutConfiguration }
     guard let value = configuration["member_slots_ttl"] else {
       return .needed("member_slots_ttl is not set, so the slot of a stopped member is dropped after 30 min.")

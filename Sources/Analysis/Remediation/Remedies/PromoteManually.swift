@@ -66,7 +66,7 @@ enum PromoteManually: SingleRemedy {
     return step
   }
 
-  static func check(_ question: Question) -> Decision { question.promotion }
+  static func check(_ question: Question) -> RemedyAnswer { question.promotion }
 
   /// Running members other than the old primary.
   private static func candidates(in advice: Advice) -> [MemberOutlook] {
@@ -84,7 +84,7 @@ enum PromoteManually: SingleRemedy {
 
 extension Question {
   /// Transactions that the new primary does not have are lost.
-  fileprivate var promotion: Decision {
+  fileprivate var promotion: RemedyAnswer {
     if leader.isHealthy {
       return leader.name == target && target != nil
         ? .done("\(name) is the leader\(onTimeline).")
@@ -108,7 +108,7 @@ extension Question {
     return choiceOfCandidate
   }
 
-  private var choiceOfCandidate: Decision {
+  private var choiceOfCandidate: RemedyAnswer {
     guard let target else {
       return .needed("There is no leader: \(leaderTrouble).", "Promote the member with the most WAL: \(positions).")
     }

@@ -73,7 +73,7 @@ enum RemoveDCSState: SingleRemedy {
   }
 
   /// Only if no member is running.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     let commands = question.remedy.commands
     guard commands.isEmpty || commands.contains(where: { $0.contains(" remove ") }) else {
       return .unclear("No query shows whose data is right.", tell: "Compare the system identifiers.", look: commands)

@@ -26,5 +26,5 @@ enum ResizeDCS: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision { question.storeNotQueried }
+  static func check(_ question: Question) -> RemedyAnswer { question.storeNotQueried }
 }

@@ -34,7 +34,7 @@ enum ResolveAtRuntime: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.notQueried("the proxy", tell: "Read its haproxy.cfg.")
   }
 }

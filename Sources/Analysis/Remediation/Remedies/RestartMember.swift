@@ -18,7 +18,7 @@ enum RestartMember: MemberRepair {
       See leader_lost, member_start_failed
     """
 
-  static func check(_ question: Question) -> Decision { question.restart }
+  static func check(_ question: Question) -> RemedyAnswer { question.restart }
 
   static func remedies(in advice: Advice) -> [Step] {
     let frozen = advice.haltedMembers.filter { $0.need == .kill || $0.need == .wake }
@@ -231,7 +231,7 @@ enum RestartMember: MemberRepair {
 // MARK: - The check of a live cluster
 
 extension Question {
-  fileprivate var restart: Decision {
+  fileprivate var restart: RemedyAnswer {
     guard target != nil else { return withoutTarget }
     switch condition {
     case .settled(.leader):
@@ -258,7 +258,7 @@ extension Question {
   }
 
   /// Patroni may rewind a former primary when it starts, which discards the writes that only it has.
-  private var startOfStopped: Decision {
+  private var startOfStopped: RemedyAnswer {
     if promotionOfTarget?.answer == .nowDangerous { return ledSince }
     let wasLast = incident.newPrimary == nil && incident.oldPrimary == target
     if wasLast, leader.name != nil, leader.name != target, leader.isHealthy {
@@ -267,7 +267,7 @@ extension Question {
           + "transactions that only \(name) has: copy its data first."
       )
     }
-    var decision = Decision.needed("\(summary).")
+    var decision = RemedyAnswer.needed("\(summary).")
     if remedy.commands.contains(where: { !$0.hasPrefix("#") && $0.contains("patronictl") }),
       member.agentProblem?.failure == .refused
     {

@@ -33,7 +33,7 @@ enum RestartOnFailure: RemedyDefinition {
     }
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.notQueried("the hosts", tell: "Read the restart policy of the unit or container.")
   }
 

@@ -78,7 +78,7 @@ enum RestartPatroni: RemedyDefinition {
   }
 
   /// PostgreSQL is running, Patroni is not.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard question.target != nil else { return question.withoutTarget }
     if question.member.agent != nil { return .done("\(question.name)'s Patroni answers.") }
     if question.condition == .settled(.primary) {

@@ -142,7 +142,7 @@ enum RestartProxy: RemedyDefinition {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.notQueried("the proxy", tell: "Look at the servers in its statistics.")
   }
 }

@@ -58,7 +58,7 @@ enum RestoreDCS: SingleRemedy {
       : "Restore the DCS: without it, no member can become leader."
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     let agents = question.cluster.members.filter { $0.agent != nil }
     let inFailsafe = agents.filter { $0.agent?.isFailsafeActive == true }.map(\.name)
     guard inFailsafe.isEmpty else {

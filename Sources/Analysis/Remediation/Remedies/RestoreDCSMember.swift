@@ -29,5 +29,5 @@ enum RestoreDCSMember: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision { question.storeNotQueried }
+  static func check(_ question: Question) -> RemedyAnswer { question.storeNotQueried }
 }

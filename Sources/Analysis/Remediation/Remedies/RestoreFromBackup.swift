@@ -52,7 +52,7 @@ enum RestoreFromBackup: SingleRemedy {
   }
 
   /// Only if no member's data can be used.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     if question.leader.isHealthy {
       return question.dangerous(
         "\(question.leaderName) is the leader\(question.onTimeline): its data is newer than any backup."

@@ -54,7 +54,7 @@ enum ResumeCluster: SingleRemedy {
   }
 
   /// Without a leader, Patroni then promotes any member that it reaches.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let isPaused = question.cluster.isPaused else {
       return question.unclear(
         "No source shows whether the cluster is paused.",

@@ -26,7 +26,7 @@ enum RetryInApplication: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.outOfReach("failscope does not test the application.", tell: "Try a planned switchover under load.")
   }
 }

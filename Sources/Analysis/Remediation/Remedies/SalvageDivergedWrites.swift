@@ -36,7 +36,7 @@ enum SalvageDivergedWrites: MemberRepair {
       See timeline_split, writes_lost, dual_primary
     """#
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard question.target != nil else { return question.withoutTarget }
     switch question.condition {
     case .settled(.leader):

@@ -51,7 +51,7 @@ enum SetConnectTimeout: SingleRemedy {
   }
 
   /// No DNS lookup can hang if members are known by IP address.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     let hosts = question.cluster.members.compactMap { $0.role == nil ? nil : $0.place?.host }
     guard !hosts.isEmpty else {
       return question.unclear(

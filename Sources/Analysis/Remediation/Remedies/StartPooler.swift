@@ -111,7 +111,7 @@ enum StartPooler: RemedyDefinition {
     }
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.notQueried("the pooler", tell: "Connect to the database through it.")
   }
 }

@@ -38,7 +38,7 @@ enum TuneHealthCheck: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.notQueried("the proxy", tell: "Read its haproxy.cfg, or try a planned switchover.")
   }
 

@@ -37,7 +37,7 @@ enum TunePooler: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.notQueried("the pooler", tell: "Read its pgbouncer.ini, or run SHOW CONFIG on its console.")
   }
 }

@@ -31,7 +31,7 @@ enum UseReplicationSlots: SingleRemedy {
   }
 
   /// On by default.
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     guard let configuration = question.cluster.configuration else { return question.withoutConfiguration }
     let value = configuration["postgresql.use_slots"]
     if let value, !Question.isOn(value) { return .needed("postgresql.use_slots is \(value).") }

@@ -45,7 +45,7 @@ enum VacuumDatabases: SingleRemedy {
     )
   }
 
-  static func check(_ question: Question) -> Decision {
+  static func check(_ question: Question) -> RemedyAnswer {
     question.outOfReach("The age of the databases was not queried.", tell: "Run the last query of this step.")
   }
 }

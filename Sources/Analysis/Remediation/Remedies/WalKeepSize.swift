@@ -23,7 +23,7 @@ enum WalKeepSize: RemedyDefinition {
     return [remedy]
   }
 
-  static func check(_ question: Question) -> Decision { KeepMoreWAL.check(question) }
+  static func check(_ question: Question) -> RemedyAnswer { KeepMoreWAL.check(question) }
 
   static func isAdvised(in advice: Advice) -> Bool {
     advice.has(.walRemoved) && advice.has(.timelineSwitch) && advice.context.usesSlots

@@ -17,7 +17,7 @@ package struct Fault: Sendable {
 
     case cutOff, secondPrimary, silentAgent, server, stream
     case replay(AskedMember.Replay)
-    case refusal(AskedMember.Refusal)
+    case refusal(AskedMember.WriteRefusal)
     case noQuorum, noPrimary, paused, noCandidate, noConnections, lockedTable, lostSource, archiving, lostSlot
   }
 

@@ -100,7 +100,7 @@ package struct AskedMember: Hashable, Sendable {
     case stalled
   }
 
-  package enum Refusal: Sendable {
+  package enum WriteRefusal: Sendable {
     case commitsWait, readOnly
   }
 
@@ -120,7 +120,7 @@ package struct AskedMember: Hashable, Sendable {
   package var usesStore: Bool?
   package var isDiskFull: Bool?
   package var replay: Replay?
-  package var refusal: Refusal?
+  package var refusal: WriteRefusal?
   /// Nil for a primary, and if no answer shows it.
   package var reception: Reception?
   /// Whether it follows without a stream, as it is meant to; its condition is `streaming` all the same.

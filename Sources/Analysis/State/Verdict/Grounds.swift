@@ -6,8 +6,8 @@ package struct Grounds: Sendable {
   package var end: EndState?
   /// Without advice.
   package var incidents: [Incident] = []
-  /// Findings with the codes of `FindingCode.reservations`, besides the members' weaknesses.
-  package var reservations: [Finding] = []
+  /// Findings with the codes of `FindingCode.reservations`, besides those about members.
+  package var foundReservations: [Finding] = []
   /// Those of the reservations whose trouble is over.
   package var pastQuestions: [Finding] = []
   /// The reservation about a client that fails up to the end of the log.
@@ -23,14 +23,14 @@ package struct Grounds: Sendable {
   /// The containers or hosts whose lines were left out as those of other services.
   package var foreignServices: [String] = []
   /// Nil if the lines are all of one period, and were all held at once.
-  package var past: Past?
+  package var past: EarlierParts?
   /// Why lines are missing, as a clause.
   package var whyIncomplete: String?
 
   package init() {}
 
   /// What came before the last lines.
-  package struct Past: Sendable {
+  package struct EarlierParts: Sendable {
     /// The number of resolved incidents that the report no longer lists.
     package var retired = 0
     /// The last incident that lost a member which is not back.
@@ -42,15 +42,17 @@ package struct Grounds: Sendable {
   }
 
   /// All that forbids an all-clear, the decisive one first.
-  package var objections: [Finding] {
-    let weak = end.flatMap { $0.isAtWork ? $0.weaknesses : nil } ?? []
+  package var reservations: [Finding] {
+    let weak = end.flatMap { $0.isAtWork ? $0.memberReservations : nil } ?? []
     // That a member misses the DCS may only be a symptom of the DCS's own trouble.
     let cutOff = weak.filter { finding in end?.members.contains { $0.dcs?.evidence == finding.evidence } == true }
     let lasting = risks.reversed().filter { risk in
       end?.isAtWork == true
-        && !(weak + reservations).contains { $0.code == .atRisk && $0.evidence.contains(where: risk.evidence.contains) }
+        && !(weak + foundReservations).contains {
+          $0.code == .atRisk && $0.evidence.contains(where: risk.evidence.contains)
+        }
     }
-    let all = weak.filter { !cutOff.contains($0) } + reservations + lasting + cutOff
+    let all = weak.filter { !cutOff.contains($0) } + foundReservations + lasting + cutOff
     let sorted = FindingCode.reservations.flatMap { code in all.filter { $0.code == code } }
     // Writes depend on the leader now, and on the others only at the next fault.
     let leader = end?.members.first { $0.part == .leader }?.name

@@ -15,9 +15,9 @@ enum LogRequirement: CaseIterable {
   case inputIsWhole
 
   /// The most serious first; empty if all requirements are met.
-  static func objections(to report: Report, _ grounds: Grounds) -> [Objection] {
-    guard let end = grounds.end else { return grounds.risks.reversed().map(Objection.risk) + [.noService] }
-    return allCases.flatMap(Examination(report: report, grounds: grounds, end: end).objections)
+  static func reservations(to report: Report, _ grounds: Grounds) -> [Reservation] {
+    guard let end = grounds.end else { return grounds.risks.reversed().map(Reservation.risk) + [.noService] }
+    return allCases.flatMap(Examination(report: report, grounds: grounds, end: end).reservations)
   }
 }
 
@@ -26,19 +26,19 @@ private struct Examination {
   let grounds: Grounds
   let end: EndState
 
-  func objections(to requirement: LogRequirement) -> [Objection] {
-    let found: [Objection?] =
+  func reservations(to requirement: LogRequirement) -> [Reservation] {
+    let found: [Reservation?] =
       switch requirement {
-      case .answersAreGood: [end.present.flatMap(objection)]
-      case .serviceIsRestored: [incidents(.ongoing).last.map(objection)]
+      case .answersAreGood: [end.present.flatMap(reservation)]
+      case .serviceIsRestored: [incidents(.ongoing).last.map(reservation)]
       case .clientsSucceed: [failingClient]
-      case .membersAreBack: [(incidents(.degraded).last { !isUncovered($0) } ?? unhealed).map(Objection.lack)]
-      case .troubleStaysAway: [grounds.incidents.last(where: isBetweenRounds).map(Objection.returning)]
+      case .membersAreBack: [(incidents(.degraded).last { !isUncovered($0) } ?? unhealed).map(Reservation.lack)]
+      case .troubleStaysAway: [grounds.incidents.last(where: isBetweenRounds).map(Reservation.returning)]
       case .pathIsOpen: [demotion, isPathClosed ? .noService : nil]
-      case .failoverIsPossible: weaknesses
-      case .returnsAreShown: [incidents(.degraded).last(where: isUncovered).map(Objection.unseenReturn)]
+      case .failoverIsPossible: memberReservations
+      case .returnsAreShown: [incidents(.degraded).last(where: isUncovered).map(Reservation.unseenReturn)]
       case .serviceIsShown: [end.isAtWork ? nil : .noService]
-      case .criticalLinesAreExplained: [report.graveLine.map(Objection.graveLine)]
+      case .criticalLinesAreExplained: [report.graveLine.map(Reservation.graveLine)]
       case .inputIsWhole: [gap, grounds.whyIncomplete == nil ? nil : .incompleteInput]
       }
     return found.compactMap(\.self)
@@ -56,37 +56,39 @@ private struct Examination {
     grounds.incidents.filter { $0.status == status && !isBetweenRounds($0) }
   }
 
-  private func isUncovered(_ incident: Incident) -> Bool { Lack(after: incident, in: report.cluster, end).isUncovered }
-
-  private func objection(in present: Present) -> Objection? {
-    guard present.faults.isEmpty else { return .faults(present.faults) }
-    guard writes == .fail, present.unasked.isEmpty else { return nil }
-    return present.leader.map(Objection.failuresBeside)
+  private func isUncovered(_ incident: Incident) -> Bool {
+    Aftermath(after: incident, in: report.cluster, end).isUncovered
   }
 
-  private func objection(during incident: Incident) -> Objection {
+  private func reservation(in present: Present) -> Reservation? {
+    guard present.faults.isEmpty else { return .faults(present.faults) }
+    guard writes == .fail, present.unasked.isEmpty else { return nil }
+    return present.leader.map(Reservation.failuresBeside)
+  }
+
+  private func reservation(during incident: Incident) -> Reservation {
     writes != nil || end.concernsOnlyReplication(incident) ? .ongoing(incident) : .unfinished(incident)
   }
 
   /// Such a client outranks the presumption that writes work, but neither a known client nor an answer.
-  private var failingClient: Objection? {
+  private var failingClient: Reservation? {
     guard end.doWritesWork, end.writes?.basis != .shown else { return nil }
-    return grounds.failingClient.map(Objection.failingClient)
+    return grounds.failingClient.map(Reservation.failingClient)
   }
 
-  private var demotion: Objection? {
+  private var demotion: Reservation? {
     guard !end.doWritesWork, case .standby(let isReplicating, let hadWrites) = end.kind, hadWrites || !isReplicating
     else { return nil }
-    return grounds.incidents.last.map(Objection.demoted)
+    return grounds.incidents.last.map(Reservation.demoted)
   }
 
-  private var weaknesses: [Objection] {
-    let risks = end.isAtWork ? [] : grounds.risks.reversed().map(Objection.risk)
-    return risks + grounds.objections.map(Objection.reservation)
+  private var memberReservations: [Reservation] {
+    let risks = end.isAtWork ? [] : grounds.risks.reversed().map(Reservation.risk)
+    return risks + grounds.reservations.map(Reservation.reservation)
   }
 
   /// What `check` could not ask, or else what earlier parts of a long log leave open.
-  private var gap: Objection? {
+  private var gap: Reservation? {
     if let present = end.present { return present.unasked.isEmpty ? nil : .unasked }
     if let open = report.incidents.last(where: { $0.impact.writeOutages.contains { $0.to == nil } }) {
       return .unendedOutage(open)

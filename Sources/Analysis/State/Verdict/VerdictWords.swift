@@ -6,8 +6,8 @@ struct VerdictWords {
   let grounds: Grounds
   let end: EndState
 
-  func words(for objection: Objection) -> Wording {
-    switch objection {
+  func words(for reservation: Reservation) -> Wording {
+    switch reservation {
     case .faults(let faults): words(forFaults: faults)
     case .failuresBeside(let primary):
       Wording("Writes fail at the end of the log, although new sessions reach the primary \(primary).")
@@ -87,7 +87,7 @@ struct VerdictWords {
   }
 
   private func words(lacking incident: Incident) -> Wording {
-    let lack = Lack(after: incident, in: report.cluster, end)
+    let aftermath = Aftermath(after: incident, in: report.cluster, end)
     func clause(_ broken: String) -> String {
       switch writes {
       case .work: "\(end.working), but \(broken)"
@@ -95,26 +95,27 @@ struct VerdictWords {
       case nil where end.isLeaderUnlisted: "No leader is listed, and \(broken)"
       case nil:
         end.obstacle.map { "Writes may not work: \($0); \(broken)" }
-          ?? lack.unseen.map { "The log shows neither whether writes work nor whether \($0.name) is back" }
+          ?? aftermath.unseen.map { "The log shows neither whether writes work nor whether \($0.name) is back" }
           ?? "It is not known whether writes work; \(broken)"
       }
     }
     // The service says whether writes are only presumed to work.
-    let doubt = lack.shown == nil ? lack.doubt.map { "the log does not show \($0)" } : nil
-    let title = writes == .work ? (lack.brief ?? doubt).map { "\(end.service), but \($0)" } : lack.brief.map(clause)
-    let alone = lack.isLeaderAlone ? ", so there is no standby" : ""
-    let words = Wording(clause(lack.shown ?? doubt ?? report.cluster.lack), because: incident, leaving: alone)
+    let doubt = aftermath.shown == nil ? aftermath.doubt.map { "the log does not show \($0)" } : nil
+    let title =
+      writes == .work ? (aftermath.brief ?? doubt).map { "\(end.service), but \($0)" } : aftermath.brief.map(clause)
+    let alone = aftermath.isLeaderAlone ? ", so there is no standby" : ""
+    let words = Wording(clause(aftermath.shown ?? doubt ?? report.cluster.lack), because: incident, leaving: alone)
       .titled(title.map { $0 + alone + "." })
     if writes == nil, end.isLeaderUnlisted {
       let table = report.findings.first { $0.code == .leaderLost }?.evidence ?? []
-      return words.titled(lack.brief == nil ? "No leader is listed." : nil, by: table)
+      return words.titled(aftermath.brief == nil ? "No leader is listed." : nil, by: table)
     }
     guard writes == .work || writes == nil && end.obstacle == nil else { return words }
     return words.explained(
-      lack: lack.brief,
-      service: writes == nil ? nil : end.service + (lack.isLeaderAlone ? ", without a standby." : "."),
+      lack: aftermath.brief,
+      service: writes == nil ? nil : end.service + (aftermath.isLeaderAlone ? ", without a standby." : "."),
       doubts: (writes == nil ? [Verdict.writesDoubt] : [])
-        + (lack.brief == nil ? [lack.doubt ?? "whether every member is back"] : [])
+        + (aftermath.brief == nil ? [aftermath.doubt ?? "whether every member is back"] : [])
     )
   }
 

@@ -73,7 +73,7 @@ public struct ClusterListing {
   }
 
   /// A member on which nobody can rely, or the lack of automatic failover; nil if the listing shows neither.
-  public var weakness: String? {
+  public var reservation: String? {
     let texts = troubles.prefix(2).map(\.text)
     return (texts.isEmpty ? nil : texts.joined(separator: ", and ")) ?? missing.flatMap {
       isLatest ? "\($0) is no longer listed" : nil
@@ -122,7 +122,7 @@ public struct ClusterListing {
 
   /// What it says if it names a leader and nothing that is wrong.
   public var claim: String? {
-    guard let name = leader, weakness == nil else { return nil }
+    guard let name = leader, reservation == nil else { return nil }
     return "\(name) is listed as the leader" + (members.count > 1 ? ", and every member as running" : "")
   }
 

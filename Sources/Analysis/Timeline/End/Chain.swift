@@ -6,7 +6,7 @@ package struct Chain: Hashable, Sendable {
     case broken, unknown, working
   }
 
-  package struct Part: Hashable, Sendable {
+  package struct ChainPart: Hashable, Sendable {
     package var name: String
     package var health: Health
     /// Its role or its trouble.
@@ -14,10 +14,10 @@ package struct Chain: Hashable, Sendable {
   }
 
   /// Client, pooler and proxy, as far as they have logs.
-  package var way: [Part] = []
-  package var members: [Part] = []
+  package var way: [ChainPart] = []
+  package var members: [ChainPart] = []
   /// The members of the DCS; a part without a name is the DCS as a whole.
-  package var store: [Part] = []
+  package var store: [ChainPart] = []
   /// The last state of each member of the DCS, which may then log nothing for days.
   package var storeStates: [String: Health] = [:]
 }
@@ -60,7 +60,7 @@ package struct ChainReader {
 
   // MARK: - The way to the primary
 
-  private var client: Chain.Part? {
+  private var client: Chain.ChainPart? {
     let clients = observations.tracks.clients
     let lines = [clients.writesSucceeded.last, clients.writesFailed.last].compactMap(\.self)
     let others = clients.outsiders.clients.filter { $0.value.use != .unrelated }.keys
@@ -68,13 +68,13 @@ package struct ChainReader {
     guard !names.isEmpty else { return nil }
     let isWriting =
       clients.writesSucceeded.last.map { observations.log.lastAt <= $0.at + clients.longestPause } ?? false
-    return Chain.Part(
+    return Chain.ChainPart(
       name: observations.log.sources.count > 1 ? names.only ?? "clients" : "clients",
       health: writes.atEnd == .fail ? .broken : end.doWritesWork && isWriting ? .working : .unknown
     )
   }
 
-  private var pooler: Chain.Part? {
+  private var pooler: Chain.ChainPart? {
     let poolers = observations.tracks.poolers
     let isDown = poolers.downs.contains { $0.window.to == nil && poolers.members[$0.by.source] == nil }
     let refuses = observations.conditions.poolerRefusal ?? observations.conditions.poolerWithoutServer != nil
@@ -86,7 +86,7 @@ package struct ChainReader {
     )
   }
 
-  private var proxy: Chain.Part? {
+  private var proxy: Chain.ChainPart? {
     let proxies = observations.tracks.proxies
     let isClosed = proxies.withoutServer.contains { $0.window.to == nil } || observations.conditions.proxyRefusal != nil
     let outage = writes.outages.last.flatMap { $0.window.to == nil ? $0.window : nil }
@@ -96,17 +96,17 @@ package struct ChainReader {
   }
 
   /// A program that hangs logs nothing, so the lack of a break counts only while writes work.
-  private func part(_ role: ComponentRole, _ link: Link, isBroken: Bool, isBack: Bool) -> Chain.Part? {
+  private func part(_ role: ComponentRole, _ link: Link, isBroken: Bool, isBack: Bool) -> Chain.ChainPart? {
     guard let name = programs.first(where: { $0.component.role == role })?.component.name else { return nil }
     let isBroken =
       isBroken || writes.breaks.contains { $0.link == link && $0.window.to == nil }
       || observations.conditions.lostEntrance(role) != nil
-    return Chain.Part(name: name, health: isBroken ? .broken : end.doWritesWork || isBack ? .working : .unknown)
+    return Chain.ChainPart(name: name, health: isBroken ? .broken : end.doWritesWork || isBack ? .working : .unknown)
   }
 
   // MARK: - Members
 
-  private func part(of member: Member) -> Chain.Part {
+  private func part(of member: Member) -> Chain.ChainPart {
     let tracks = end.members.first { $0.name == member.name }
     let (health, note): (Chain.Health, String) =
       switch member.stateAtEnd {
@@ -117,7 +117,7 @@ package struct ChainReader {
       case .unknown: (.unknown, tracks.flatMap { agentNote(on: $0) ?? $0.server?.current?.rawValue } ?? "")
       case .running, .streaming: tracks.map(work) ?? (.unknown, "")
       }
-    return Chain.Part(name: member.name, health: health, note: note)
+    return Chain.ChainPart(name: member.name, health: health, note: note)
   }
 
   private func agentNote(on member: MemberEnd) -> String? {
@@ -151,7 +151,7 @@ package struct ChainReader {
     observations.conditions.storeAtEnd.cutOff.filter { !observations.conditions.end(of: $0).isAgentGone }
   }
 
-  private var store: [Chain.Part] {
+  private var store: [Chain.ChainPart] {
     let history = observations.tracks.store
     let lacksQuorum = history.withoutQuorum.contains { $0.window.to == nil }
     let refuses = observations.conditions.storeAtEnd.refusal != nil
@@ -159,11 +159,14 @@ package struct ChainReader {
     // A member is only presumed to run, which failing requests put into doubt.
     let presumed: Chain.Health = cutOff.isEmpty && !lacksQuorum ? .working : .unknown
     let members = Set(names).union(history.members.tracks.keys).sorted().map { name in
-      Chain.Part(name: name, health: storeStates[name] == .working ? presumed : storeStates[name] ?? .unknown)
+      Chain.ChainPart(name: name, health: storeStates[name] == .working ? presumed : storeStates[name] ?? .unknown)
     }
     guard !lacksQuorum, !refuses else {
-      return members + [Chain.Part(name: "", health: .broken, note: lacksQuorum ? "no quorum" : "refuses requests")]
+      return members + [
+        Chain.ChainPart(name: "", health: .broken, note: lacksQuorum ? "no quorum" : "refuses requests")
+      ]
     }
-    return members.isEmpty && cluster.dcs != nil ? [Chain.Part(name: "", health: .unknown, note: "no log")] : members
+    return members.isEmpty && cluster.dcs != nil
+      ? [Chain.ChainPart(name: "", health: .unknown, note: "no log")] : members
   }
 }

@@ -25,7 +25,7 @@ extension Observations {
     return end
   }
 
-  private var doubtOfListing: EndState.Doubt? {
+  private var doubtOfListing: EndState.UnprovenWrites? {
     if conditions.listing?.lacksLeader == true {
       return .aside("No leader is listed. If the listing is whole, no member accepts writes.")
     }
@@ -48,7 +48,7 @@ extension Observations {
   }
 
   /// The leader's own trouble says more than a client that waits for it.
-  private var doubtOfClient: EndState.Doubt? {
+  private var doubtOfClient: EndState.UnprovenWrites? {
     guard let last = silences.overdueClient, Unnamed.name(tracks.leadership.terms.last?.member).flatMap(lastWord) == nil
     else {
       return nil
@@ -56,12 +56,12 @@ extension Observations {
     return .overdueClient("the client \(log.name(of: last.source)) has logged nothing since \(last.at.timeOfDay)")
   }
 
-  private var doubtOfStart: EndState.Doubt? {
+  private var doubtOfStart: EndState.UnprovenWrites? {
     guard conditions.isWithoutRoute, conditions.isStarting else { return nil }
     return .aside("The cluster has only just started, and writes do not work yet.")
   }
 
-  private var doubtOfLeader: EndState.Doubt {
+  private var doubtOfLeader: EndState.UnprovenWrites {
     let leader = Unnamed.name(tracks.leadership.terms.last?.member)
     if let own = leader.flatMap(lastWord) { return own }
     let unheard = leader.flatMap { log.isHeard($0) ? nil : $0 }
@@ -73,7 +73,7 @@ extension Observations {
     )
   }
 
-  private func lastWord(of leader: String) -> EndState.Doubt? {
+  private func lastWord(of leader: String) -> EndState.UnprovenWrites? {
     if silences.hasFallenSilent(leader), let last = tracks.agents[leader]?.signs.last {
       let lack = Sign.lockRead.fits(last) ? "not ended the round that it began at" : "logged nothing since"
       return .silence("\(tracks.agentName) on \(leader) has \(lack) \(last.at.timeOfDay)")

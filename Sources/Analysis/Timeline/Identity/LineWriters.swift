@@ -135,14 +135,14 @@ struct LineWriters {
   ]
 
   /// The lines of one stop or one start.
-  private struct Episode {
+  private struct StopOrStart {
     let isStart: Bool
     var places: [Int]
   }
 
   /// The episodes by the position of their first line; that of a promotion's `ready` is none.
-  private var episodes: [Int: Episode] {
-    var all: [Episode] = []
+  private var episodes: [Int: StopOrStart] {
+    var all: [StopOrStart] = []
     for (index, line) in lines.enumerated() {
       let isStart = Self.starting.contains(line.event.kind)
       guard isStart || Self.stopping.contains(line.event.kind) else { continue }
@@ -152,7 +152,7 @@ struct LineWriters {
       if let last, !last.isReady, line.at.seconds(since: last.at) < pause {
         all[all.count - 1].places.append(index)
       } else if !line.isReady {
-        all.append(Episode(isStart: isStart, places: [index]))
+        all.append(StopOrStart(isStart: isStart, places: [index]))
       }
     }
     return Dictionary(uniqueKeysWithValues: all.map { ($0.places[0], $0) })
@@ -211,7 +211,7 @@ struct LineWriters {
   }
 
   /// Nil unless the lines are those of one server, and something shows whose.
-  private func owner(of episode: Episode, standbys: Set<String>, stopped: Set<String>) -> String? {
+  private func owner(of episode: StopOrStart, standbys: Set<String>, stopped: Set<String>) -> String? {
     let kinds = episode.places.map { lines[$0].event.kind }
     guard kinds.count(where: { $0 == .serverStarting || $0 == .serverShutDown }) <= 1 else { return nil }
     let (first, last) = (episode.places[0], episode.places[episode.places.count - 1])

@@ -85,17 +85,17 @@ struct NeighbourServer {
     }
   }
 
-  private struct Process: Hashable {
+  private struct ServerProcess: Hashable {
     var source: SourceID
     var id: Int
   }
 
   /// The positions from the first to the last checkpoint of each process.
-  private static func checkpointers(in events: [TimedEvent]) -> [Process: ClosedRange<Int>] {
-    var lives: [Process: ClosedRange<Int>] = [:]
+  private static func checkpointers(in events: [TimedEvent]) -> [ServerProcess: ClosedRange<Int>] {
+    var lives: [ServerProcess: ClosedRange<Int>] = [:]
     for index in events.indices where events[index].event.kind == .serverCheckpoint {
       guard let id = events[index].event.processID else { continue }
-      let process = Process(source: events[index].event.source, id: id)
+      let process = ServerProcess(source: events[index].event.source, id: id)
       lives[process] = (lives[process]?.lowerBound ?? index)...index
     }
     return lives

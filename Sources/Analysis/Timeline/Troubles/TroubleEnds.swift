@@ -17,7 +17,7 @@ struct TroubleEnds: ReadsSilences {
   }
 
   /// `lines` is empty if they have been discarded; `isSettled` says that the last one lies in an incident that is over.
-  func judge(_ episode: inout TroubleEpisode, lines: [Occurrence], isSettled: Bool = false) {
+  func judge(_ episode: inout RuleEpisode, lines: [Occurrence], isSettled: Bool = false) {
     let (answer, latest) = (episode.answer, episode.latest)
     func follows(_ line: Occurrence?) -> Bool {
       guard let line else { return false }
@@ -61,7 +61,7 @@ struct TroubleEnds: ReadsSilences {
   }
 
   /// Whether the tracks have weighed its lines, and found the part working.
-  private func isRefutedByTracks(_ episode: TroubleEpisode, isSettled: Bool) -> Bool {
+  private func isRefutedByTracks(_ episode: RuleEpisode, isSettled: Bool) -> Bool {
     guard episode.hasEvent, episode.answer.rule?.isUsers != true else { return false }
     guard !isSettled, let member = episode.key.member, episode.answer.general?.events == [.serverStartFailed] else {
       return isSettled
@@ -74,7 +74,7 @@ struct TroubleEnds: ReadsSilences {
   }
 
   /// The last line that shows a part working, on the episode's node.
-  private func lastWork(of part: TroubleRule.Part, in episode: TroubleEpisode) -> Occurrence? {
+  private func lastWork(of part: TroubleRule.Part, in episode: RuleEpisode) -> Occurrence? {
     let (occurrences, member) = (log.occurrences, episode.key.member)
     let role = episode.component.role
     let isOwnLog = member == nil && !role.isOnNode && role != .client

@@ -8,7 +8,7 @@ package struct TroubleReader: ReadsConditions {
     var details: [Occurrence] = []
   }
 
-  private struct Place: Hashable {
+  private struct LinePlace: Hashable {
     let source: SourceID
     let line: Int
   }
@@ -21,7 +21,7 @@ package struct TroubleReader: ReadsConditions {
     let matches: [RuleMatch]
     let message: String
     let member: String?
-    let details: TroubleEpisode.Key.Details
+    let details: RuleEpisode.Key.Details
 
     func hash(into hasher: inout Hasher) {
       hasher.combine(source.index &* 8191 &+ (matches.first?.number ?? kind.number))
@@ -41,8 +41,8 @@ package struct TroubleReader: ReadsConditions {
   private let isEntranceClosed: Bool
   /// The events in time order, then the remarks.
   private var records: [Record] = []
-  private let details: [Place: [Occurrence]]
-  private(set) var groups: [(episode: TroubleEpisode, lines: [Occurrence])] = []
+  private let details: [LinePlace: [Occurrence]]
+  private(set) var groups: [(episode: RuleEpisode, lines: [Occurrence])] = []
   /// The lines that a rule names as the end of a lasting trouble.
   private(set) var repairs: [RiskCode: [Occurrence]] = [:]
 
@@ -57,7 +57,7 @@ package struct TroubleReader: ReadsConditions {
     sequences = RuleSequences(linked.map(\.event), version: version)
     ends = TroubleEnds(context.silences, among: linked)
     details = Dictionary(grouping: lines.filter { $0.record != nil }.sorted { $0.arrival < $1.arrival }) {
-      Place(source: $0.source, line: $0.record ?? 0)
+      LinePlace(source: $0.source, line: $0.record ?? 0)
     }
     // A routine line with a user's sign is a remark first, and may become an event later.
     let twice = Set(
@@ -74,20 +74,20 @@ package struct TroubleReader: ReadsConditions {
 
   /// The further lines of a record.
   func details(of line: Occurrence) -> [Occurrence] {
-    let own = details.isEmpty ? nil : details[Place(source: line.source, line: line.lineNumber)]
+    let own = details.isEmpty ? nil : details[LinePlace(source: line.source, line: line.lineNumber)]
     // Each piece of a rotated log counts its lines anew.
     return own?.filter { $0 != line && (0...Self.longestRecord).contains($0.arrival - line.arrival) } ?? []
   }
 
   /// In the order of their first lines; `earlier` are those that were open before these lines.
-  package func episodes(after earlier: [TroubleEpisode], citing evidence: [Evidence], incidents: [Incident])
-    -> [TroubleEpisode]
+  package func episodes(after earlier: [RuleEpisode], citing evidence: [Evidence], incidents: [Incident])
+    -> [RuleEpisode]
   {
     let numbers = Dictionary(grouping: evidence, by: \.source).mapValues { Set($0.map(\.line)) }
     let cited = log.sources.map { numbers[$0.name] ?? [] }
     let dated = incidents.filter(\.startedAt.isDated).sorted { $0.startedAt < $1.startedAt }
     let windows = dated.map { Window(from: $0.startedAt, to: $0.endedAt) }
-    var own = groups.compactMap { episode, all -> TroubleEpisode? in
+    var own = groups.compactMap { episode, all -> RuleEpisode? in
       guard let last = all.last, !episode.hasEvent || !context.isRefuted(last) else { return nil }
       var episode = episode
       let lines = episode.answer.rank == .symptom && episode.hasEvent ? Self.lastRun(of: all, after: dated) : all
@@ -153,7 +153,7 @@ package struct TroubleReader: ReadsConditions {
   }
 
   /// A program may start in spite of an error, and refuse its work from then on.
-  private static func reopenCauses(of episodes: inout [TroubleEpisode]) {
+  private static func reopenCauses(of episodes: inout [RuleEpisode]) {
     let loops = Dictionary(
       grouping: episodes.filter { $0.isOpen && $0.count >= 3 && $0.answer.rank == .cause },
       by: \.last.source
@@ -166,15 +166,15 @@ package struct TroubleReader: ReadsConditions {
     }
   }
 
-  private func grouped() -> [(episode: TroubleEpisode, lines: [Occurrence])] {
+  private func grouped() -> [(episode: RuleEpisode, lines: [Occurrence])] {
     let closing = [conditions.lostEntrance, conditions.openPause]
-    var (groups, places): ([(episode: TroubleEpisode, lines: [Occurrence])], [TroubleEpisode.Key: Int]) = ([], [:])
+    var (groups, places): ([(episode: RuleEpisode, lines: [Occurrence])], [RuleEpisode.Key: Int]) = ([], [:])
     var known: [Repetition: Int] = [:]
     for record in records {
       let line = record.line
       let closes = closing.contains(line)
       let hasRoom = groups.count < Self.mostEpisodes
-      let details = TroubleEpisode.Key.Details(
+      let details = RuleEpisode.Key.Details(
         reason: hasRoom ? line.emptiedBackend ?? line[.reason] : nil,
         state: hasRoom ? line[.state] ?? line[.slot] : nil,
         closesEntrance: closes
@@ -202,7 +202,7 @@ package struct TroubleReader: ReadsConditions {
       let subject =
         answer.rule.flatMap { $0.says.isEmpty ? nil : $0.says }
         ?? (line.event.message.isEmpty && hasRoom ? "\((line[.error] ?? "").wording)" : line.event.message)
-      let key = TroubleEpisode.Key(
+      let key = RuleEpisode.Key(
         subject: subject,
         member: line.member,
         source: line.member == nil && answer.isLasting ? log.name(of: line.source) : nil,
@@ -239,9 +239,9 @@ package struct TroubleReader: ReadsConditions {
       ? answer : nil
   }
 
-  private func episode(_ key: TroubleEpisode.Key, _ record: Record, _ answer: LineAnswer) -> TroubleEpisode {
+  private func episode(_ key: RuleEpisode.Key, _ record: Record, _ answer: LineAnswer) -> RuleEpisode {
     let (line, first) = (record.line, tracks.evidence(record.line))
-    var episode = TroubleEpisode(
+    var episode = RuleEpisode(
       key: key,
       answer: answer,
       component: line.component,

@@ -65,9 +65,9 @@ public struct AnalysisPass: Sendable {
       }
     }
     hidden.lockWait?.phase.member = outlook.lockWait?.phase.member.map { redactor.redacted($0) }
-    if let concern = outlook.concern {
-      hidden.concern?.summary = redactor.redacted(concern.summary)
-      hidden.concern?.member = concern.member.map { redactor.redacted($0) }
+    if let openTrouble = outlook.openTrouble {
+      hidden.openTrouble?.summary = redactor.redacted(openTrouble.summary)
+      hidden.openTrouble?.member = openTrouble.member.map { redactor.redacted($0) }
     }
     for (id, phase) in outlook.pendingPhases {
       hidden.pendingPhases[id]?.member = phase.member.map { redactor.redacted($0) }

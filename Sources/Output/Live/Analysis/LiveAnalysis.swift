@@ -275,20 +275,20 @@ public struct LiveAnalysis: ~Copyable {
     case .catchingUp, nil: replay = nil
     }
     let report = outcome.result.report
-    watchStatus(of: report, concern: outcome.outlook?.concern)
+    watchStatus(of: report, openTrouble: outcome.outlook?.openTrouble)
     let own = [statusWatch.incident].compactMap(\.self)
     tracker.remove { $0.isOfStatus && $0.status == .resolved && $0.id != own.first?.id }
     return tracker.update(with: report.incidents + own, settledBefore: history.boundary)
   }
 
-  private mutating func watchStatus(of report: Report, concern: Concern?) {
+  private mutating func watchStatus(of report: Report, openTrouble: OpenTrouble?) {
     guard let last = report.input.lastAt else { return }
     guard isSilent else {
-      return statusWatch.update(with: report, concern: concern, now: last, boundary: history.boundary)
+      return statusWatch.update(with: report, openTrouble: openTrouble, now: last, boundary: history.boundary)
     }
     // Without lines, the logs' clock stands still.
-    let silence = Concern("No member has logged since \(last.timeOfDay).", since: last, isSilence: true)
-    statusWatch.update(with: report, concern: silence, now: last + Horizon.recent, boundary: history.boundary)
+    let silence = OpenTrouble("No member has logged since \(last.timeOfDay).", since: last, isSilence: true)
+    statusWatch.update(with: report, openTrouble: silence, now: last + Horizon.recent, boundary: history.boundary)
   }
 
   /// Compresses old incidents whose end was reported.

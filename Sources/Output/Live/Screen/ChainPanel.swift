@@ -55,7 +55,7 @@ struct ChainPanel {
     return parts.enumerated().map { [($0 > 0 ? "  " : isPlain ? "" : "\(name): ", .plain)] + $1 }
   }
 
-  private func words(_ part: Chain.Part, column: Int = 0) -> Words {
+  private func words(_ part: Chain.ChainPart, column: Int = 0) -> Words {
     let mark = mark(part.health)
     let note = part.note.isEmpty ? "" : " " + storeName.label(part.note)
     let name = screen.line().escaped(part.name).cut(to: screen.size.columns / 2).padded(to: column)

@@ -50,13 +50,13 @@ public struct LiveState: Sendable {
   }
 
   /// The title of an open alert beside a report that gives an all-clear.
-  package var objection: String? {
+  package var reservation: String? {
     guard [.healthy, .recovered].contains(report?.verdict.status) else { return nil }
     return open.first(where: \.incident.isOfStatus)?.incident.title
   }
 
   /// Why the report may not show the cluster as it is now.
-  var doubt: String? { staleness ?? objection }
+  var doubt: String? { staleness ?? reservation }
 
   /// With stale logs or an open alert, a healthy or recovered cluster counts as unknown.
   public var status: VerdictStatus? {

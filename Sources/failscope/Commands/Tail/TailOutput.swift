@@ -87,7 +87,7 @@ struct TailOutput {
   func finish(_ state: LiveState, command: FullReportCommand) throws {
     guard let report = state.report else { return }
     var verdict = report.verdict
-    if let objection = state.objection { (verdict.status, verdict.headline) = (.unknown, objection + ".") }
+    if let objection = state.reservation { (verdict.status, verdict.headline) = (.unknown, objection + ".") }
     let sentence = "\(verdict.status.rawValue): \(visible(StoreName(of: state.report).sentence(verdict.headline)))\n"
     if let screen {
       screen.end()

@@ -1,7 +1,7 @@
 /// Finds the values of `inter`, `fall` and `rise` that explain the times of UP and DOWN in a log.
 struct CheckFit {
   /// The time until a server was DOWN or UP, from the moment at which its checks changed.
-  struct Change {
+  struct StateChange {
     var seconds: Double
     var doubt: Double
     /// How long one check took, in seconds.
@@ -25,7 +25,7 @@ struct CheckFit {
 
   /// Fits the transitions; `shortestInter` is a lower bound for `inter` in seconds, and `fastinter` is `inter` if it is
   /// nil.
-  init(downs: [Change], ups: [Change], shortestInter: Double, fastinter: Double? = nil) {
+  init(downs: [StateChange], ups: [StateChange], shortestInter: Double, fastinter: Double? = nil) {
     hasDowns = !downs.isEmpty
     hasUps = !ups.isEmpty
     let pauses = hasDowns || hasUps ? Self.pauses : []
@@ -37,7 +37,7 @@ struct CheckFit {
   }
 
   /// The numbers of checks that explain all changes.
-  private static func counts(of changes: [Change], inter: Double, fast: Double) -> [Int] {
+  private static func counts(of changes: [StateChange], inter: Double, fast: Double) -> [Int] {
     counts.filter { count in
       changes.allSatisfy { change in
         let least = Double(count) * change.check + Double(count - 1) * fast

@@ -49,7 +49,7 @@ struct ProxySettings: ReadsObservations {
   }
 
   /// Stopped containers and when the proxy marked them DOWN: their checks failed from the stop on.
-  private var downs: [CheckFit.Change] {
+  private var downs: [CheckFit.StateChange] {
     incidents.compactMap { facts in
       guard let old = facts.oldPrimary, let exit = facts.episode(.exit, of: old)?.first,
         let down = tracks.proxies.firstDown(of: old, in: Window(from: exit.at, to: facts.draft.serviceEnd)),
@@ -58,18 +58,21 @@ struct ProxySettings: ReadsObservations {
       let isTimeout = down.by.shows(.timedOut)
       let check = isTimeout ? down.by.checkSeconds : 0
       let doubt = 1 + down.by.uncertainty + exit.uncertainty
-      return CheckFit.Change(seconds: down.at.seconds(since: exit.at), doubt: doubt, check: check)
+      return CheckFit.StateChange(seconds: down.at.seconds(since: exit.at), doubt: doubt, check: check)
     }
   }
 
   /// New leaders and when the proxy marked them UP: Patroni answered the checks well from the lock on.
-  private var ups: [CheckFit.Change] {
+  private var ups: [CheckFit.StateChange] {
     incidents.compactMap { facts in
       guard let change = facts.change, change.acquired != nil else { return nil }
       let span = Window(from: change.acquiredAt, to: facts.draft.serviceEnd)
       let up = tracks.proxies.firstUp(of: change.newPrimary, in: span)
       guard let up, up.by.reason == .check else { return nil }
-      return CheckFit.Change(seconds: up.at.seconds(since: change.acquiredAt), doubt: Slack.answer + up.by.uncertainty)
+      return CheckFit.StateChange(
+        seconds: up.at.seconds(since: change.acquiredAt),
+        doubt: Slack.answer + up.by.uncertainty
+      )
     }
   }
 

@@ -38,10 +38,10 @@ struct CriticalPath: Sendable {
   /// The finished waits of an outage that is not over, and the open one.
   private func ongoing(_ outage: ImpactWindow) -> [DowntimeSegment] {
     var start = outage.from
-    let finished = candidates.compactMap { wait -> WaitGraph.Step<Instant>? in
+    let finished = candidates.compactMap { wait -> WaitGraph.PathPart<Instant>? in
       guard wait.name != .fault, let end = wait.end, end > start else { return nil }
       defer { start = end }
-      return WaitGraph.Step(wait: wait, from: start, to: end)
+      return WaitGraph.PathPart(wait: wait, from: start, to: end)
     }
     let known = Self.merged(finished).map { segment($0.wait, from: $0.from, to: $0.to) }
     let open = OpenWait(facts: facts)
@@ -69,14 +69,14 @@ struct CriticalPath: Sendable {
   }
 
   /// Joins steps that are too short to the one before them, or else to the one after.
-  private static func merged(_ steps: [WaitGraph.Step<Instant>]) -> [WaitGraph.Step<Instant>] {
-    var result: [WaitGraph.Step<Instant>] = []
+  private static func merged(_ steps: [WaitGraph.PathPart<Instant>]) -> [WaitGraph.PathPart<Instant>] {
+    var result: [WaitGraph.PathPart<Instant>] = []
     for step in steps {
       let isShort = step.to.seconds(since: step.from) < shortest
       if isShort, let last = result.indices.last {
         result[last].to = step.to
       } else if let last = result.last, last.to.seconds(since: last.from) < shortest {
-        result[result.count - 1] = WaitGraph.Step(wait: step.wait, from: last.from, to: step.to)
+        result[result.count - 1] = WaitGraph.PathPart(wait: step.wait, from: last.from, to: step.to)
       } else {
         result.append(step)
       }

@@ -11,7 +11,7 @@ struct WaitGraph: Sendable {
   let to: Instant
 
   /// One wait's part of the critical path.
-  struct Step<Time: Comparable> {
+  struct PathPart<Time: Comparable> {
     var wait: Wait
     var from: Time
     var to: Time
@@ -52,20 +52,20 @@ struct WaitGraph: Sendable {
   }
 
   /// The chain of waits that decided when writes worked again, in time order.
-  var path: [Step<Instant>] { path(from: from, to: to) { $0.end ?? from } }
+  var path: [PathPart<Instant>] { path(from: from, to: to) { $0.end ?? from } }
 
   /// The chain of waits that would have decided that if they had ended at other times.
   ///
   /// The fault itself is not a wait: the time before it counts to the first wait.
-  func path<Time>(from start: Time, to end: Time, ends: (Wait) -> Time) -> [Step<Time>] {
-    var steps: [Step<Time>] = []
+  func path<Time>(from start: Time, to end: Time, ends: (Wait) -> Time) -> [PathPart<Time>] {
+    var steps: [PathPart<Time>] = []
     var end = end
     var current = last(by: ends)
     while let wait = current, wait.name != .fault, end > start {
       let before = wait.after.compactMap { self.wait($0) }.max { ends($0) < ends($1) }
       let reached = min(ends(wait), end)
       end = max(start, min(before.map(ends) ?? start, reached))
-      if end < reached { steps.append(Step(wait: wait, from: end, to: reached)) }
+      if end < reached { steps.append(PathPart(wait: wait, from: end, to: reached)) }
       current = before
     }
     return steps.reversed()

@@ -19,7 +19,7 @@ enum LossProof {
 /// The only place that rules out a loss for all clients.
 struct LossPremises: ReadsObservations {
   /// Why a premise is false, or is not known to hold.
-  private struct Doubt {
+  private struct FailedPremise {
     let sentence: String
     var lines: [Occurrence] = []
   }
@@ -42,7 +42,7 @@ struct LossPremises: ReadsObservations {
     return lost
   }
 
-  private func doubt(about premise: LossPremise, of proof: LossProof) -> Doubt? {
+  private func doubt(about premise: LossPremise, of proof: LossProof) -> FailedPremise? {
     switch premise {
     case .commitsWereFlushed: unflushedCommits(despite: proof)
     case .oldPrimaryCannotCommit: laterCommits(despite: proof)
@@ -62,7 +62,7 @@ struct LossPremises: ReadsObservations {
     }
   }
 
-  private func unflushedCommits(despite proof: LossProof) -> Doubt? {
+  private func unflushedCommits(despite proof: LossProof) -> FailedPremise? {
     switch proof {
     case .cleanHandover: return nil
     case .samePrimary(let primary, let window):
@@ -82,14 +82,14 @@ struct LossPremises: ReadsObservations {
     needing wait: CommitSettings.Wait,
     to place: String
   )
-    -> Doubt?
+    -> FailedPremise?
   {
     let logged = loggedSetting(of: primary, upTo: end, below: wait)
     guard let cause = logged?.clause ?? askedSetting(of: primary, below: wait) ?? configuredSetting(below: wait) else {
       return nil
     }
     let sentence = "\(primary) may have confirmed commits that never reached \(place): \(cause)."
-    return Doubt(sentence: sentence, lines: logged.map { [$0.line] } ?? [])
+    return FailedPremise(sentence: sentence, lines: logged.map { [$0.line] } ?? [])
   }
 
   private func loggedSetting(of primary: String, upTo end: Instant, below needed: CommitSettings.Wait)
@@ -130,7 +130,7 @@ struct LossPremises: ReadsObservations {
 
   // MARK: - The old primary cannot commit any more
 
-  private func laterCommits(despite proof: LossProof) -> Doubt? {
+  private func laterCommits(despite proof: LossProof) -> FailedPremise? {
     switch proof {
     case .samePrimary: return nil
     case .cleanHandover(let change), .emptyWAL(_, let change): return runningPrimary(after: change)
@@ -138,28 +138,28 @@ struct LossPremises: ReadsObservations {
       // Its commits would wait for the standby for ever, but a session can turn that wait off.
       let request = changes.smartShutdown(of: change.oldPrimary, lastingPast: change.acquiredAt)
       let sentence = "\(change.oldPrimary) was in a smart shutdown, in which open sessions can still commit."
-      return runningPrimary(after: change) ?? request.map { Doubt(sentence: sentence, lines: [$0]) }
+      return runningPrimary(after: change) ?? request.map { FailedPremise(sentence: sentence, lines: [$0]) }
     }
   }
 
-  private func runningPrimary(after change: LeadershipChange) -> Doubt? {
+  private func runningPrimary(after change: LeadershipChange) -> FailedPremise? {
     let old = change.oldPrimary
     // Otherwise its present state belongs to a later incident.
     let hasLedSince = tracks.leadership.terms.after(change.acquiredAt).contains { $0.member == old }
     let hasRejoined = tracks.replication[old]?.lastingStream(after: change.acquiredAt) != nil
     guard present?.member(old)?.condition == .primary, !hasLedSince, !hasRejoined else { return nil }
-    return Doubt(sentence: "\(old) still runs as a primary, so it may still take writes.")
+    return FailedPremise(sentence: "\(old) still runs as a primary, so it may still take writes.")
   }
 
   // MARK: - Its WAL was read to the end
 
-  private func unreadWAL(despite proof: LossProof) -> Doubt? {
+  private func unreadWAL(despite proof: LossProof) -> FailedPremise? {
     switch proof {
     case .samePrimary, .synchronousStandby: return nil
     case .cleanHandover(let change):
       let sentence = "\(change.oldPrimary) may not have sent all its WAL: it reached wal_sender_shutdown_timeout."
-      return changes.abandonedStream(in: change).map { Doubt(sentence: sentence, lines: [$0]) }
-    case .emptyWAL(let wal, _): return wal.uncountedText.map { Doubt(sentence: $0) }
+      return changes.abandonedStream(in: change).map { FailedPremise(sentence: sentence, lines: [$0]) }
+    case .emptyWAL(let wal, _): return wal.uncountedText.map { FailedPremise(sentence: $0) }
     }
   }
 }

@@ -21,7 +21,7 @@ extension RiskReader {
     }
   }
 
-  private func serious(among lines: [Occurrence], of trouble: TroubleEpisode) -> [Occurrence] {
+  private func serious(among lines: [Occurrence], of trouble: RuleEpisode) -> [Occurrence] {
     if lines[0].kind == .serverRefusedWrite {
       // While other clients write, a session has only asked for a read-only transaction or for a standby.
       return steadyRuns(in: lines, atMost: Horizon.trouble).filter { run in

@@ -9,7 +9,7 @@ package struct RiskSpan: Sendable {
   /// The first and the last line.
   package private(set) var evidence: [Evidence]
   /// The most telling of its lines that have a rule.
-  package private(set) var trouble: TroubleEpisode?
+  package private(set) var trouble: RuleEpisode?
   /// The incident that it continues.
   package private(set) var earlier: Incident?
   package var end: Instant?
@@ -33,7 +33,7 @@ package struct RiskSpan: Sendable {
   /// Between its last lines, in seconds.
   private var pauses: [Double] = []
   /// The kinds of its lines.
-  private var keys: Set<TroubleEpisode.Key?> = []
+  private var keys: Set<RuleEpisode.Key?> = []
 
   init(_ sign: RiskSign, _ tracks: ClusterTracks) {
     (risk, member, task, trouble) = (sign.risk, Unnamed.name(sign.line.member), sign.task, sign.trouble)
@@ -62,7 +62,7 @@ package struct RiskSpan: Sendable {
     prefer(sign.trouble)
   }
 
-  private mutating func prefer(_ other: TroubleEpisode?) {
+  private mutating func prefer(_ other: RuleEpisode?) {
     if trouble == nil || trouble?.answer.rank != .cause && other?.answer.rank == .cause { trouble = other }
   }
 
@@ -92,7 +92,7 @@ package struct RiskSpan: Sendable {
   }
 
   /// Whether the lines of a rule are among its own.
-  package func has(_ trouble: TroubleEpisode) -> Bool {
+  package func has(_ trouble: RuleEpisode) -> Bool {
     let isOwn = risk.code == .repeatedError ? keys.contains(trouble.key) : trouble.answer.risk == risk.code
     return isOwn && trouble.member == member && (began...latest).contains(trouble.latest)
   }
@@ -158,7 +158,7 @@ extension RiskSpan {
 struct RiskSign {
   let risk: Risk
   let line: Occurrence
-  var trouble: TroubleEpisode?
+  var trouble: RuleEpisode?
   /// What is being tried, such as a WAL file; if the next one fails, this one has succeeded.
   var task: String?
 }

@@ -2,7 +2,7 @@ import Algorithms
 import Model
 
 /// The findings that keep a cluster from an all-clear, besides those on single members, which its end state has.
-struct Reservations: ReadsObservations {
+struct ReservationFinder: ReadsObservations {
   static let meanings: Glossary = """
     at_risk: Writes work, but the next fault may stop them
       Something that a failover needs is missing at the end of the log, or an outage is near.
@@ -91,7 +91,7 @@ struct Reservations: ReadsObservations {
     let listing = conditions.listing
     guard end.doWritesWork || listing?.lacksLeader != true && listing?.outage == nil else { return [] }
     var found = [
-      finding(.atRisk, by: listing?.troubles.first?.by ?? listing?.pause ?? listing?.lastRow, listing?.weakness)
+      finding(.atRisk, by: listing?.troubles.first?.by ?? listing?.pause ?? listing?.lastRow, listing?.reservation)
     ]
     if let listing, let listed = listing.leader, let leader, listed != leader,
       listing.isOfOneCluster || listing.has(leader)

@@ -1,7 +1,7 @@
 import Model
 
 /// Recalculates the waits of an outage in their order.
-struct Replay: Sendable {
+struct WaitReplay: Sendable {
   /// The recalculated end of each wait, in seconds since the outage began.
   private(set) var ends: [Wait.Name: Estimate] = [:]
   private(set) var outcomes: [Wait.Name: WaitOutcome] = [:]

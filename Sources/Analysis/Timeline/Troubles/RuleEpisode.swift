@@ -1,7 +1,7 @@
 package import Model
 
 /// The repetitions of one trouble on one node; it holds no events, so it outlives those of a long log.
-package struct TroubleEpisode: Hashable, Sendable {
+package struct RuleEpisode: Hashable, Sendable {
   struct Key: Hashable {
     struct Details: Hashable {
       var reason: String?

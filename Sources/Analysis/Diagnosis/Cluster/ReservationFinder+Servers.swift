@@ -1,6 +1,6 @@
 import Model
 
-extension Reservations {
+extension ReservationFinder {
   /// A member that is not seen with data after one method of copying it failed.
   var unfinishedCopy: Finding? {
     let failures = tracks.episode(.failedCopyMethod)

@@ -5,7 +5,7 @@ import Model
 /// A server is UP after `rise` successful checks: the first within `downinter`, the others `fastinter` apart. It is
 /// DOWN after `fall` failed ones: the first within `inter`, the others `fastinter` apart, and each lasts until it
 /// fails. `fastinter` and `downinter` are `inter` unless they are set.
-struct CheckOutcome: Sendable {
+struct HealthCheckOutcome: Sendable {
   let values: SettingValues
 
   /// The old and the new `fastinter`: it follows `inter` unless it was set to something else.

@@ -1,7 +1,7 @@
 import Model
 
 /// What an incident has left broken, and what the log leaves open about it.
-struct Lack {
+struct Aftermath {
   /// A clause; nil if no line shows anything broken.
   let shown: String?
   /// The old primary, if nothing is shown and its state is unknown.

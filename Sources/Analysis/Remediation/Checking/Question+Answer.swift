@@ -1,17 +1,17 @@
 import Model
 
 extension Question {
-  var decision: Decision { obstacle ?? remedy.code.definition.check(self) }
+  var decision: RemedyAnswer { obstacle ?? remedy.code.definition.check(self) }
 
   /// The answer for remedies that PostgreSQL and Patroni know nothing of.
-  func outOfReach(_ reason: String, tell: String) -> Decision {
+  func outOfReach(_ reason: String, tell: String) -> RemedyAnswer {
     let looks = remedy.commands.filter { command in
       Self.looking.contains { command.hasPrefix($0) || command.contains(" \($0)") }
     }
     return .unclear(reason, tell: tell, look: looks)
   }
 
-  func notQueried(_ component: String, tell: String) -> Decision {
+  func notQueried(_ component: String, tell: String) -> RemedyAnswer {
     outOfReach("failscope does not query \(component).", tell: tell)
   }
 
@@ -25,7 +25,7 @@ extension Question {
   private var changesCluster: Bool { remedy.code.definition.kind.effect == .changesCluster }
 
   /// No remedy fits another cluster, or one that was restored from an older backup.
-  private var obstacle: Decision? {
+  private var obstacle: RemedyAnswer? {
     if identity == .other {
       guard changesCluster else {
         return .unclear("This is not the cluster in the report.", tell: "Check the cluster in the report.")

@@ -1,7 +1,7 @@
 import Model
 
 /// The fact by which a `LogRequirement` fails.
-enum Objection {
+enum Reservation {
   /// `check` has found faults.
   case faults([Fault])
   /// Clients fail, although `check` reaches this primary.
@@ -31,7 +31,7 @@ enum Objection {
   case absent(member: String)
   case incompleteInput
 
-  var condition: Decision.Condition {
+  var condition: Decision.Standing {
     switch self {
     case .faults, .failuresBeside, .ongoing, .lack, .returning, .risk: .wrong
     case .reservation(let finding): finding.code == .atRisk ? .wrong : .notCovered
