@@ -37,6 +37,17 @@ struct EscalationTests {
     #expect(resolved.map { $0["dedup_key"]?.string } == [failover.id, failover.id + "-1"])
   }
 
+  @Test("Writes that fail again page, also while the first alert's end is still waiting")
+  func relapse() {
+    var filter = DeliveryFilter()
+    let levels = [IncidentStatus.ongoing, .resolved, .ongoing, .degraded, .ongoing].map { status in
+      var tracked = TrackedIncident(failover)
+      tracked.incident.status = status
+      return filter.admit(Alert(IncidentNotice(action: .revised, incident: tracked), in: report), age: nil)?.level
+    }
+    #expect(levels.map { $0?.escalation } == [0, 0, 1, 1, 2])
+  }
+
   @Test("Alertmanager gets other labels for a new leader at the same severity")
   func alertmanager() throws {
     let alert = try #require(alerts([(.critical, nil), (.critical, "pg2")]).last)

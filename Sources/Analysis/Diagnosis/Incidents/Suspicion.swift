@@ -9,11 +9,16 @@ extension IncidentFacts {
 
   private var endOfClientsGrace: Instant? {
     // The report leaves out what fails before the first use of a new cluster.
-    if observations.startup?.contains(start) == true, observations.clients.writesSucceeded.last(upTo: start) == nil {
+    if tracks.startup?.contains(start) == true, tracks.clients.writesSucceeded.last(upTo: start) == nil {
       return start + ProxyTime.reconnection
     }
-    guard !draft.hasFailuresOfIncident else { return nil }
-    return draft.disturbances.filter { $0.window.to == nil }.map { $0.start + ClientTime.timeout }.min()
+    let open = draft.disturbances.filter { $0.window.to == nil }
+    guard let lastSuccess = open.map(\.start).min() else { return nil }
+    let failures = open.flatMap(\.evidence).filter { Sign.failedWrite.fits($0) || Sign.failedConnection.fits($0) }
+    let firstFailure = failures.map(\.at).min() ?? lastSuccess
+    // A burst of retries may be over within a second, and a client that writes rarely has had no time to retry.
+    if draft.hasFailuresOfIncident { return firstFailure + Horizon.delay }
+    return max(lastSuccess + ClientTime.timeout, firstFailure + Horizon.task)
   }
 
   /// In a rolling restart, each standby has its own time.

@@ -5,7 +5,7 @@ import Model
 /// It is stored as `critical`, or as `critical/2` after two escalations.
 struct AlertLevel: Hashable, Sendable, Codable {
   var severity: Severity
-  /// How often the severity has risen or the leader has changed since the first alert.
+  /// How often the incident has become worse since the first alert.
   var escalation: Int
 
   init(_ severity: Severity, escalation: Int) { (self.severity, self.escalation) = (severity, escalation) }

@@ -42,6 +42,9 @@ public struct ReportedIncident: Codable, Hashable, Sendable {
   /// Whether somebody who has acknowledged this state has to hear of the incident again.
   fileprivate func isOutdone(by incident: Incident) -> Bool {
     if incident.severity.rank < severity.rank { return true }
+    let hadRecovered = isOver || status == .resolved
+    let hadFailedOver = status == .degraded && ![nil, incident.oldPrimary].contains(incident.newPrimary)
+    if incident.status == .ongoing, hadRecovered || hadFailedOver { return true }
     guard let leader, let new = incident.newPrimary else { return false }
     return new != (leader.isEmpty ? incident.oldPrimary : leader)
   }
