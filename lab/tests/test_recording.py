@@ -1,6 +1,6 @@
 import unittest
 
-from failscope_lab import expectation, recorder, scenario, truth
+from failscope_lab import drill, expectation, recorder, scenario, truth
 from failscope_lab.journal import Line
 
 # 2026-11-26T21:00:00Z
@@ -54,8 +54,9 @@ class Probe(unittest.TestCase):
 
 
 class Scenarios(unittest.TestCase):
-    def test_every_scenario_can_be_read(self):
-        self.assertGreater(len(scenario.names()), 40)
+    def test_every_scenario_is_played_or_recorded_and_can_be_read(self):
+        recorded = {path.name for path in (scenario.FOLDER.parents[1] / "samples").iterdir()}
+        self.assertEqual(set(scenario.names()) - recorded, set(drill.USUAL))
         for name in scenario.names():
             with self.subTest(name):
                 self.assertTrue(scenario.Scenario.load(name).steps)
