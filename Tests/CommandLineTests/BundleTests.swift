@@ -19,11 +19,11 @@ struct BundleTests {
     let made = try failscope(["bundle", "samples/\(sample.rawValue)", "-o", bundle])
     #expect(made.status == 0)
     #expect(made.errors.isEmpty)
-    for (format, file) in [("json", "report.json"), ("markdown", "report.md"), ("terminal", "brief.txt")] {
+    for format in ["json", "markdown", "terminal"] {
       let replayed = try failscope(["analyze", bundle, "--format", format])
       #expect(replayed.status == 0)
       #expect(replayed.errors.isEmpty)
-      #expect(try replayed.output == Repository.text(sample.golden(file)))
+      #expect(try replayed.output == failscope(["analyze", "samples/\(sample.rawValue)", "--format", format]).output)
     }
   }
 

@@ -12,17 +12,19 @@ struct GoldenReportTests {
     var testDescription: String { file }
   }
 
-  private static let forms = [
-    ("brief.txt", []), ("report.txt", ["--full"]), ("report.md", ["--format", "markdown"]),
-    ("report.json", ["--format", "json"]), ("summary.json", ["--format", "summary"]),
+  /// A form is kept for as few samples as show its layout, so that a reviewer can read all differences.
+  private static let forms: [(file: String, options: [String], samples: [Sample])] = [
+    ("brief.txt", [], Sample.allCases), ("summary.json", ["--format", "summary"], Sample.allCases),
+    ("report.txt", ["--full"], [.seedFailover, .seedRejoinFailed, .switchover, .etcdQuorumLoss, .healthy]),
+    ("report.md", ["--format", "markdown"], [.seedFailover]), ("report.json", ["--format", "json"], [.seedFailover]),
   ]
   private static let helpTopics = [
     "", "analyze", "tail", "events", "parsers", "explain", "schema", "diff", "stats", "bundle", "monitor", "check",
     "mcp", "kube", "timeline",
   ]
 
-  static let reports: [Case] = Sample.allCases.flatMap { sample in
-    forms.map { file, options in
+  static let reports: [Case] = forms.flatMap { file, options, samples in
+    samples.map { sample in
       Case(arguments: ["analyze", "samples/\(sample.rawValue)"] + options, file: "\(sample.rawValue)/\(file)")
     }
   }

@@ -18,12 +18,13 @@ struct SchemaTests {
     ["Package.swift"],
   ]
 
-  @Test(arguments: [("schema", "report.json"), ("schema --summary", "summary.json")])
-  func samples(command: String, file: String) throws {
+  @Test(arguments: [("schema", "json"), ("schema --summary", "summary")])
+  func samples(command: String, format: String) throws {
     let scratch = try ScratchDirectory()
     let schema = try scratch.write(try failscope(command).output, to: "schema.json")
     for sample in Sample.allCases {
-      #expect(try mistakes(report: sample.golden(file), schema: schema) == "", "\(sample)")
+      let output = try failscope("analyze samples/\(sample.rawValue) --format \(format)").output
+      #expect(try mistakes(report: scratch.write(output, to: "report.json"), schema: schema) == "", "\(sample)")
     }
   }
 
