@@ -191,7 +191,7 @@ let package = Package(
     tests(of: "Postgres"),
     tests(of: "Probing", with: ["Reporting", "failscope"], exclude: ["Inside/Replies", "Outside/Clusters"]),
     tests(of: "LogStores", with: ["failscope"], exclude: ["Servers"]),
-    tests(of: "Timeline"),
+    tests(of: "Timeline", with: ["Analyzer"]),
     tests(of: "Vocabulary"),
     .testTarget(
       name: "CommandLineTests",
