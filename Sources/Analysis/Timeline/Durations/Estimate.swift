@@ -30,11 +30,8 @@ public struct Estimate: Hashable, Sendable {
 
   /// The later of two moments.
   public static func later(_ left: Estimate, _ right: Estimate) -> Estimate {
-    Estimate(
-      lower: max(left.lower, right.lower),
-      likely: max(left.likely, right.likely),
-      upper: max(left.upper, right.upper)
-    )
+    let (lower, upper) = (max(left.lower, right.lower), max(left.upper, right.upper))
+    return Estimate(lower: lower, likely: max(left.likely, right.likely), upper: upper)
   }
 
   /// The estimate with negative numbers raised to zero.

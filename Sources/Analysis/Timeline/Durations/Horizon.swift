@@ -1,12 +1,12 @@
-/// From when on something is worth telling, and until when it is news, in seconds: our choices, not a program's.
+/// Thresholds for what is worth reporting, in seconds; they are failscope's own choices, not a program's settings.
 public enum Horizon {
-  /// A delay, or a time of work between two outages.
+  /// The shortest delay, or working time between two outages, that is worth reporting.
   public static let delay = 5.0
-  /// A start, an election or another task that is not over at once.
+  /// A start, an election or another task that takes longer is worth reporting.
   public static let task = 8.0
-  /// What stays well for so long had recovered.
+  /// A component that works for this long has recovered.
   public static let calm = 10.0
-  /// Repeated trouble that lasts so long does not pass by itself, and is over after so long a pause.
+  /// Trouble that repeats for this long is persistent, and a pause of this length ends it.
   public static let trouble = 30.0
   /// Failures within this time are one series.
   public static let series = 60.0
@@ -16,11 +16,11 @@ public enum Horizon {
   public static let lately = 300.0
   /// Trouble that returns within this time is the same incident.
   public static let recurrence = 900.0 + Slack.report
-  /// How far back the loss is looked for behind a change that nobody saw.
+  /// How far back to search for the loss that caused a leader change which no line shows.
   public static let unseenChange = 1800.0
   /// No search goes back further, which keeps long logs linear.
   public static let memory = 3600.0
 
-  /// For how long trouble that has returned after such a pause must stay away to be over.
+  /// How long recurring trouble must stay away to count as over, given its longest pause so far.
   package static func probation(after pause: Double) -> Double { min(recurrence, max(lately, 3 * pause)) }
 }

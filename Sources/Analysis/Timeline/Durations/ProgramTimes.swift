@@ -8,13 +8,13 @@ public enum ServerTime {
   public static let replicationTimeout = 60.0
   /// By then, both ends of a dead stream have given up.
   public static let lossNoticed = 2 * replicationTimeout
-  /// A standby has had a timeout and some attempts to get on.
+  /// A standby without progress for one timeout and several connection attempts is stuck.
   public static let standstill = replicationTimeout + 4 * streamRetry
   /// The archiver's pause after it gave up.
   public static let archiveRetry = 60.0
-  /// Its three attempts before that.
+  /// The archiver's three attempts before that pause.
   public static let archiveAttempts = 15.0
-  /// Without WAL left to replay.
+  /// A promotion with no WAL left to replay.
   public static let promotion = 5.0
   /// A process that has panicked writes its core file.
   public static let coreDump = 10.0
@@ -22,7 +22,7 @@ public enum ServerTime {
   public static let restart = 30.0
   /// `pg_ctl` waits so long for a start.
   public static let start = 60.0
-  /// With the checkpoint of a busy server.
+  /// A shutdown, including the checkpoint of a busy server.
   public static let shutdown = 120.0
   /// A large copy is written to disk before its recovery.
   public static let dataSync = 600.0
@@ -62,8 +62,8 @@ public enum RuntimeTime {
 
 /// How long clients wait, in seconds.
 public enum ClientTime {
-  /// For a connection or a statement, before they log a failure.
+  /// The wait for a connection or a statement before a client logs a failure.
   public static let timeout = 10.0
-  /// One that is silent for longer has stopped for another reason.
+  /// A client that is silent for longer is not waiting, but has stopped.
   public static let longestWait = 600.0
 }

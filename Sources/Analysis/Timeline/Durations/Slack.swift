@@ -14,14 +14,14 @@ public enum Slack {
   public static let burst = 0.5
   /// Syslog, HAProxy and many clients print whole seconds.
   public static let stamp = 1.0
-  /// An age in whole seconds, beside the time of its line.
+  /// The error of an age that is printed in whole seconds, relative to its line's time.
   public static let printedAge = stamp + burst
-  /// Two programs tell of the same step, each in whole seconds.
+  /// Two programs log the same step, each in whole seconds.
   public static let step = 2 * stamp
-  /// The same where one is a client, whose last success comes a turn before the fault.
+  /// Like `step`, if one program is a client, whose last success comes one attempt before the fault.
   public static let client = step + stamp
   /// Patroni reports after it has asked the other members.
   public static let peer = PatroniDefaults.peerTimeout + stamp
-  /// A runtime reports an end, or a dying process its last words.
+  /// A runtime reports an exit, or a dying process writes its last lines.
   public static let report = 5.0
 }

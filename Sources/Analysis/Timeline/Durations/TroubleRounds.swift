@@ -1,9 +1,9 @@
 package import Model
 
-/// The times in which one trouble was there.
+/// The periods ("rounds") in which one recurring problem was present.
 ///
-/// It has the one rule for a trouble that returns, whether that is an outage or a lasting trouble: which round still
-/// belongs to it, and for how long the next one is expected.
+/// For outages and lasting trouble alike, this type decides whether a new round belongs to the same problem, and for
+/// how long another round is expected.
 package struct TroubleRounds: Hashable, Sendable {
   package private(set) var count: Int = 1
   package let began: Instant
@@ -13,7 +13,7 @@ package struct TroubleRounds: Hashable, Sendable {
 
   package init(_ first: Window) { (began, last) = (first.from, first) }
 
-  /// Nil without a round; they must be in time order.
+  /// Nil if there are no windows; the windows must be in time order.
   package init?(all windows: [Window]) {
     guard let first = windows.first else { return nil }
     self.init(first)
@@ -46,7 +46,7 @@ package struct TroubleRounds: Hashable, Sendable {
     return closed
   }
 
-  /// Whether it has not yet stayed away for long enough to be over; `usualPause` is assumed after a single round.
+  /// Whether the problem may still return; `usualPause` is assumed after a single round.
   package func isExpected(at now: Instant, usualPause: Double = Horizon.recurrence) -> Bool {
     let lastSeen = last.to ?? now
     return lastSeen.isDated && now < lastSeen + Horizon.probation(after: longestPause ?? usualPause)

@@ -5,10 +5,7 @@ public struct Window: Hashable, Sendable {
   public var from: Instant
   public var to: Instant?
 
-  public init(from: Instant, to: Instant?) {
-    self.from = from
-    self.to = to
-  }
+  public init(from: Instant, to: Instant?) { (self.from, self.to) = (from, to) }
 
   public static let always = Window(from: Instant(milliseconds: .min / 2), to: nil)
 
@@ -38,9 +35,7 @@ public struct Window: Hashable, Sendable {
   }
 
   /// The length in seconds; nil without an end.
-  public var seconds: Double? {
-    to.map { $0.seconds(since: from) }
-  }
+  public var seconds: Double? { to.map { $0.seconds(since: from) } }
 }
 
 extension [Double] {
@@ -53,7 +48,5 @@ extension [Double] {
 
 extension Double {
   /// Rounded to milliseconds, the precision of instants.
-  public var roundedToMilliseconds: Double {
-    (self * 1000).rounded() / 1000
-  }
+  public var roundedToMilliseconds: Double { (self * 1000).rounded() / 1000 }
 }
