@@ -7,12 +7,12 @@ struct BackendRoles {
   let transitions: [ProxyTransition]
   let timing: Timing
 
-  /// By their names, by the number of their servers, or by the members that pass their checks.
+  /// The backends for reads, known by their names, the number of their servers, or the members that pass their checks.
   var forReads: Set<String> {
     let lines = Dictionary(grouping: occurrences.of(.proxyServerUp, .proxyServerDown)) { $0[.backend] ?? "" }
     let named = Set(lines.keys.filter(ProxyHistory.isForReads))
     let neutral = Dictionary(grouping: transitions, by: \.backend).filter { ProxyHistory.lastRole(in: $0.key) == nil }
-    return named.union(wide(among: lines.filter { !named.contains($0.key) }))
+    return named.union(keepingSeveralServers(among: lines.filter { !named.contains($0.key) }))
       .union(neutral.filter { heldOnlyStandbys($0.value) || admitsOnlyStandbys($0.value) }.keys)
       .union(admittingSeveral.filter { neutral[$0] != nil })
   }
@@ -41,11 +41,11 @@ struct BackendRoles {
 
   /// Only one server passes the check for the primary, so a backend that keeps several while another one with the same
   /// servers is down to one is for replicas.
-  private func wide(among backends: [String: [Occurrence]]) -> some Sequence<String> {
-    func leavesOne(_ line: Occurrence) -> Bool { line.event.deniesRole && line.integer(.active) ?? 2 < 2 }
+  private func keepingSeveralServers(among backends: [String: [Occurrence]]) -> some Sequence<String> {
+    func leavesOne(_ line: Occurrence) -> Bool { line.event.deniesRole && (line.integer(.active) ?? 2) < 2 }
     let wide = backends.filter { backend, changes in
       ProxyHistory.lastRole(in: backend) == nil && !changes.contains(where: leavesOne)
-        && changes.adjacentPairs().contains { $0.integer(.active) ?? 0 > 1 && $1.at > $0.at + timing.failover }
+        && changes.adjacentPairs().contains { ($0.integer(.active) ?? 0) > 1 && $1.at > $0.at + timing.failover }
     }
     let narrow = backends.filter { wide[$0.key] == nil }.values.joined().filter(leavesOne)
     let servers = Set(narrow.map { $0[.server] })
@@ -73,17 +73,17 @@ struct BackendRoles {
       guard isStandby(change.member, before: change.at), !endsWrites(change) else { return false }
       // A proxy that starts has all servers UP, and drops them in any order if its check cannot work.
       let before = changes.within(Window(from: change.at - timing.ttl, to: change.at))
-      return before.allSatisfy {
+      let wereOthersStandbys = before.allSatisfy {
         $0.isUp || $0 == change || isStandby($0.member, before: $0.at) && !leads($0.member, at: $0.at)
       }
-        && (!leads(change.member, at: change.at) || isHandedOver(change))
+      return wereOthersStandbys && (!leads(change.member, at: change.at) || isHandedOver(change))
     }
-    return !losses.isEmpty && areOfStandbys
-      && !changes.contains { change in
-        // A leader fails the check for replicas with 503; one that has just stepped down may pass it before it says so.
-        !change.by.event.deniesRole && leads(change.member, at: change.at)
-          && leads(change.member, at: change.at + timing.slowRound)
-      }
+    guard !losses.isEmpty, areOfStandbys else { return false }
+    return !changes.contains { change in
+      // A leader fails the check for replicas with 503; a demoted one may pass it before Patroni logs the demotion.
+      !change.by.event.deniesRole && leads(change.member, at: change.at)
+        && leads(change.member, at: change.at + timing.slowRound)
+    }
   }
 
   /// Whether clients fail to write after a change, and never succeed again.
@@ -103,18 +103,15 @@ struct BackendRoles {
   /// Whether a member's agent has called it a standby for a while, except after a promotion just now.
   private func isStandby(_ member: String?, before instant: Instant) -> Bool {
     guard let member else { return false }
-    let beats = occurrences.of(
-      .agentHeartbeat,
-      member: member,
-      in: Window(from: instant - timing.handover, to: instant)
-    )
+    let recent = Window(from: instant - timing.handover, to: instant)
+    let beats = occurrences.of(.agentHeartbeat, member: member, in: recent)
     // A member whose log has ended may have been promoted since.
     guard let last = beats.last, last.at > instant - timing.ttl else { return false }
     let settled = beats.reversed().drop { $0.statedRole == .leader && $0.at > instant - timing.slowRound }
     return settled.last.map { $0.at < instant - timing.ttl } == true && settled.allSatisfy { $0.statedRole == .replica }
   }
 
-  /// Whether a member's last word up to an instant is that it has the lock.
+  /// Whether the agent's last line about its role up to an instant says that the member holds the leader lock.
   private func leads(_ member: String?, at instant: Instant) -> Bool {
     guard let member,
       let last = occurrences.last([.agentHeartbeat, .leaderAcquired], member: member, in: .upTo(instant))

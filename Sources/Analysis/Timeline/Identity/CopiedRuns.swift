@@ -3,7 +3,7 @@ import Model
 
 /// Finds the lines of another member's server in a member's files, where pg_rewind or pg_basebackup has put them.
 ///
-/// A run lasts from one start of a server to the next. The Patroni that started it has logged its process ID.
+/// A run lasts from one start of a server to the next. The Patroni that started the run logs `postmaster pid=104`.
 struct CopiedRuns: Sendable {
   /// The member that wrote each copied line, by the line's arrival number.
   private var authors: [Int: String] = [:]

@@ -56,8 +56,8 @@ public struct Departure: Sendable {
     guard let member = beat.member else { return nil }
     let lines = occurrences.list(ofMember: member).before(index: beat.index)
     guard let last = lines.lastIndex(where: { $0.kind == .agentHeartbeat }) else { return lines.first?.at ?? beat.at }
-    // Older versions do not announce their start, but find their server stopped.
-    return (lines[last...].last { $0.kind == .agentStarted } ?? lines[last...].first { $0.kind == .agentServerDown })?
-      .at
+    // Older versions of Patroni do not log their start, but report that PostgreSQL is not running.
+    let since = lines[last...]
+    return (since.last { $0.kind == .agentStarted } ?? since.first { $0.kind == .agentServerDown })?.at
   }
 }

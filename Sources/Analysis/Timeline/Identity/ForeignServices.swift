@@ -2,22 +2,20 @@ import Model
 
 /// Finds the lines of other services in a log of many containers or hosts: another PostgreSQL, or a Python program.
 ///
-/// A member whose Patroni is dead must not be taken for one, so any tie to the cluster keeps a service in it.
+/// A member whose Patroni is dead looks like such a service, so any tie to the cluster keeps a source's lines.
 enum ForeignServices {
   /// The events without those of such services, and the names of the services that lost events.
   static func removed(from events: [TimedEvent], sources: [Source]) -> (events: [TimedEvent], names: [String]) {
     guard sources.count > 2 else { return (events, []) }
     let beats = events.of([.agentHeartbeat]).filter { $0.component.name == ClusterManager.patroni.component }
     let members = Set(beats.map(\.source)).compactMap { sources[$0] }
-    // Only if the members are named alike does another name tell anything.
+    // A different name marks a foreign service only if the names of all members begin alike.
     guard members.count > 1, let stem = Set(members.map { $0.name.prefix(while: \.isLetter) }).only, stem.count > 1
     else { return (events, []) }
-    var foreign = Set(
-      sources.indices.filter { index in
-        let source = sources[index]
-        return source.isNamedByPrefix && !source.name.hasPrefix(stem) && members.contains { $0.input == source.input }
-      }
-    )
+    func isNamedDifferently(_ source: Source) -> Bool {
+      source.isNamedByPrefix && !source.name.hasPrefix(stem) && members.contains { $0.input == source.input }
+    }
+    var foreign = Set(sources.indices.filter { isNamedDifferently(sources[$0]) })
     let suspects = events.indices.filter { index in
       let (role, source) = (events[index].event.role, events[index].event.source)
       return (role == .server || role == .agent) && foreign.contains(source.index) && mayBeForeign(events[index].event)

@@ -27,9 +27,9 @@ public final class IdentifiedLog: Sendable {
   public let lastAt: Instant
   /// For each source, the role of the first program that logs in it.
   let firstRoles: [ComponentRole?]
-  /// Of each container or unit, since only that one can be still open.
+  /// The last exit of each container or unit; the program has been restarted after any earlier one.
   let lastExits: [Occurrence]
-  /// For each proxy or client, the arrival of its last line without a time stamp that does not tell of its end.
+  /// For each proxy or client, the arrival number of its last undated line, not counting lines about its own exit.
   let lastUnstampedArrivals: [SourceID: Int]
   /// Where the members run, as given or as the log shows it.
   public let origin: Origin
@@ -83,20 +83,17 @@ public final class IdentifiedLog: Sendable {
     // Without a cluster's log, a client's lines are all that there is, and stay among the events.
     let hasCluster = !directory.members.isEmpty || routes.source != nil
     undated = UndatedLines(pastChecks + (hasCluster ? pastAttempts : []), listedAt: lastAt)
-    UndatedLines.moveLastWords(in: &events, to: lastAt)
+    UndatedLines.moveFinalProxyLines(in: &events, to: lastAt)
     let occurrences = Occurrences(events, directory: directory)
-    self.sources = sources
+    (self.sources, self.chronology, self.occurrences, firstAt) = (sources, chronology, occurrences, first)
     sourcesByName = Dictionary(grouping: sources.indices) { sources[$0].name }
-    self.chronology = chronology
-    self.occurrences = occurrences
-    // An operator often runs in another namespace.
+    // A Kubernetes operator often runs in another namespace, so only the members' sources give the origin.
     let own = zip(sources, contents).filter { $1.isServers || $1.isAgents }.map(\.0)
     var origin = own.firstNonNil(\.origin) ?? origin
     origin[.namespace] = origin[.namespace] ?? Self.namespace(in: occurrences, own.compactMap(\.viewer))
     origin.isPodman = sources.contains(where: \.isOfPodman)
     self.origin = origin
 
-    firstAt = first
     (self.contents, self.outsiders, undatedRoutes, routeChanges) = (contents, outsiders, routes, changes)
     var roles = [ComponentRole?](repeating: nil, count: sources.count)
     for line in occurrences.all where roles.indices.contains(line.source.index) && roles[line.source.index] == nil {
@@ -107,6 +104,7 @@ public final class IdentifiedLog: Sendable {
     lastUnstampedArrivals = lastExits.isEmpty ? [:] : Self.lastUnstampedArrivals(in: chronology.events)
   }
 
+  /// The remarks with their members, without those of foreign services.
   private static func placed(
     _ remarks: [TimedEvent],
     sources: [Source],
@@ -119,9 +117,9 @@ public final class IdentifiedLog: Sendable {
   }
 
   private static func lastUnstampedArrivals(in events: [TimedEvent]) -> [SourceID: Int] {
-    let lastWords: [EventKind] = [.proxyStopping, .proxyWorkerDied, .faultOther]
+    let exitKinds: [EventKind] = [.proxyStopping, .proxyWorkerDied, .faultOther]
     let lines = events.lazy.map(\.event).filter { line in
-      line.stamp == nil && line.outer == nil && [.proxy, .client].contains(line.role) && !lastWords.contains(line.kind)
+      line.stamp == nil && line.outer == nil && [.proxy, .client].contains(line.role) && !exitKinds.contains(line.kind)
     }
     return Dictionary(lines.map { ($0.source, $0.arrival) }, uniquingKeysWith: max)
   }

@@ -31,7 +31,7 @@ struct LineWriters {
   // MARK: - Agents
 
   /// What Patroni prints after `Lock owner: …; I am …` in the same round.
-  private static let ofRound: Set<EventKind> = [
+  private static let kindsOfRound: Set<EventKind> = [
     .serverStartRequested, .agentTaskRunning, .agentServerUnresponsive, .timelineLocal, .timelineOfLeader,
     .rewindStarted, .cloneStarted,
   ]
@@ -41,7 +41,7 @@ struct LineWriters {
     for (index, line) in lines.enumerated() where line.event.role == .agent {
       rounds.removeAll { line.at.seconds(since: $0.at) > Slack.stamp || $0.member == line.agentName }
       if let name = line.agentName, line.event.kind == .agentLockOwner { rounds.append((name, line.at)) }
-      if rounds.count == 1, Self.ofRound.contains(line.event.kind) {
+      if rounds.count == 1, Self.kindsOfRound.contains(line.event.kind) {
         writers[index] = line.agentName ?? rounds[0].member
       }
     }
@@ -49,30 +49,29 @@ struct LineWriters {
 
   /// Finds out who wrote the lines about the leader lock.
   ///
-  /// A member that took the lock is the next one to call itself the leader, and had not done so before. One that goes on
-  /// as the leader has not stepped down: that was the one before it, which had not noticed the change.
+  /// Patroni's `promoted self to leader by acquiring session lock` names no member; its writer is the next new member
+  /// to call itself the leader. If the leader's heartbeats go on after a demotion, the former leader was demoted.
   private mutating func followLeaders() {
     let claims = lines.indices.filter { lines[$0].isLeaderClaim }
     let beats = claims.filter { lines[$0].event.kind == .agentHeartbeat }
     let locks = lines.indices.filter { lines[$0].event.kind == .leaderAcquired }
     var (leader, former): (String?, String?)
     if let first = claims.first, locks.first.map({ first < $0 }) ?? true { leader = writers[first] }
-    var hasLeft = false
+    var hasSteppedDown = false
     for (index, line) in lines.enumerated() {
       var claimant = line.isLeaderClaim ? writers[index] : nil
       switch line.event.kind {
       case .leaderAcquired:
         let next = claims[claims.partitioningIndex { $0 > index }...]
         let soon = next.prefix(8).filter { lines[$0].at.seconds(since: line.at) < PatroniDefaults.ttl }
-        let isAgain = hasLeft || line.event.reason == .held
-        let beat = beats[..<beats.partitioningIndex { $0 > index }].last.map { line.at.seconds(since: lines[$0].at) }
+        let mayBeSameLeader = hasSteppedDown || line.event.reason == .held
+        let beat = beats[..<beats.partitioningIndex { $0 > index }].last
+        let isBeatLate = beat.map { line.at.seconds(since: lines[$0].at) > PatroniDefaults.lateRound }
         let names = soon.compactMap { writers[$0] }
-        claimant =
-          writers[index] ?? names.first { $0 != leader || isAgain }
-          ?? (beat ?? .infinity > PatroniDefaults.lateRound ? names.first : nil)
+        claimant = writers[index] ?? names.first { $0 != leader || mayBeSameLeader }
+        if claimant == nil, isBeatLate != false { claimant = names.first }
         // A leader that takes its own lock again has logged something since its last heartbeat.
-        let isLeaderGone =
-          !isAgain && beat ?? 0 > PatroniDefaults.lateRound && lines[max(0, index - 1)].agentName != nil
+        let isLeaderGone = !mayBeSameLeader && isBeatLate == true && lines[max(0, index - 1)].agentName != nil
         if claimant == nil, isLeaderGone { claimant = members.filter { $0 != leader }.only }
         writers[index] = claimant
         if claimant == nil { (leader, former) = (nil, leader ?? former) }
@@ -81,31 +80,29 @@ struct LineWriters {
         let beat = beats[beats.partitioningIndex { $0 > index }...].first
         let goesOn = beat.map { $0 < lock && writers[$0] == leader } ?? false
         writers[index] = writers[index] ?? (goesOn ? former : leader)
-        hasLeft = hasLeft || !goesOn
+        hasSteppedDown = hasSteppedDown || !goesOn
       case .leaderRenewed, .leaderRenewFailed, .leaderKept: writers[index] = writers[index] ?? leader
       case .agentHeartbeat where claimant == nil && writers[index] == leader: (leader, former) = (nil, leader ?? former)
       default:
         if [.upstream, .leader].contains(line.event.statedRole) { writers[index] = writers[index] ?? leader }
       }
       // "Lock owner: pg2; I am pg1" after pg1 has given up the lock shows its successor.
-      if line.event.kind == .agentLockOwner, line.agentName == leader, let owner = line.event[.leader], hasLeft {
+      if line.event.kind == .agentLockOwner, line.agentName == leader, let owner = line.event[.leader], hasSteppedDown {
         claimant = claimant ?? (members.contains(owner) ? owner : nil)
       }
-      if let claimant, claimant != leader { (leader, former, hasLeft) = (claimant, leader ?? former, false) }
+      if let claimant, claimant != leader { (leader, former, hasSteppedDown) = (claimant, leader ?? former, false) }
       leaders.append(leader)
     }
   }
 
-  /// A leader that gives up on the DCS has failed to reach it since its last good round, whoever else has.
+  /// Attributes DCS errors to a leader that then demotes itself or enters failsafe mode, back to its last good round.
   private mutating func followStoreFailures() {
     var failing: String?
     for (index, line) in lines.enumerated().reversed() {
       let event = line.event
-      if event.kind == .dcsFailsafe && event.statedRole == .leader
-        || event.kind == .leaderDemoting && event.reason == .dcs
-      {
-        failing = writers[index]
-      }
+      let entersFailsafe = event.kind == .dcsFailsafe && event.statedRole == .leader
+      let demotesForDCS = event.kind == .leaderDemoting && event.reason == .dcs
+      if entersFailsafe || demotesForDCS { failing = writers[index] }
       if writers[index] == failing, event.kind == .agentHeartbeat || event.kind == .leaderRenewed { failing = nil }
       if event.kind == .dcsUnreachable { writers[index] = writers[index] ?? failing }
     }
@@ -126,8 +123,7 @@ struct LineWriters {
   ]
   private static let replicating: Set<EventKind> = [
     .replicationStreaming, .replicationBroken, .replicationConnectFailed, .replicationTerminated,
-    .replicationWALMissing,
-    .replicationAhead, .timelineFetching, .timelineEnded, .timelineOfLeader, .timelineDiverged,
+    .replicationWALMissing, .replicationAhead, .timelineFetching, .timelineEnded, .timelineOfLeader, .timelineDiverged,
   ]
   private static let repairing: Set<EventKind> = [
     .rewindStarted, .rewindDiverged, .rewindSucceeded, .rewindFailed, .rewindImpossible, .cloneDataRemoved,
@@ -140,7 +136,7 @@ struct LineWriters {
     var places: [Int]
   }
 
-  /// The episodes by the position of their first line; that of a promotion's `ready` is none.
+  /// The stops and starts by the position of their first line; the `serverReady` of a promotion begins none.
   private var episodes: [Int: StopOrStart] {
     var all: [StopOrStart] = []
     for (index, line) in lines.enumerated() {
@@ -158,6 +154,7 @@ struct LineWriters {
     return Dictionary(uniqueKeysWithValues: all.map { ($0.places[0], $0) })
   }
 
+  /// Attributes the servers' lines, by tracking which members are standbys, stopped, promoted or being repaired.
   private mutating func followServers() {
     let episodes = episodes
     var standbys = Set(members.filter { $0 != leaders.first })
@@ -210,7 +207,7 @@ struct LineWriters {
     }
   }
 
-  /// Nil unless the lines are those of one server, and something shows whose.
+  /// The member whose server stopped or started; nil if the lines are of several servers, or nothing shows whose.
   private func owner(of episode: StopOrStart, standbys: Set<String>, stopped: Set<String>) -> String? {
     let kinds = episode.places.map { lines[$0].event.kind }
     guard kinds.count(where: { $0 == .serverStarting || $0 == .serverShutDown }) <= 1 else { return nil }
@@ -222,11 +219,9 @@ struct LineWriters {
       return stopped.only ?? (kinds.contains(.recoveryStandbyEntered) ? standbys.only : nil)
     }
     func near(_ kinds: EventKind..., since lead: Double = Slack.step) -> Int? {
-      let window =
-        lines.partitioningIndex {
-          $0.at >= lines[first].at - lead
-        }..<lines.partitioningIndex { $0.at > lines[last].at + Slack.stamp }
-      return window.prefix(1000).first { kinds.contains(lines[$0].event.kind) }
+      let start = lines.partitioningIndex { $0.at >= lines[first].at - lead }
+      let end = lines.partitioningIndex { $0.at > lines[last].at + Slack.stamp }
+      return (start..<end).prefix(1000).first { kinds.contains(lines[$0].event.kind) }
     }
     if let order = near(.leaderDemoting, .rewindStarted), order < first { return writers[order] }
     let ending = near(.replicationBroken, .replicationTerminated)

@@ -27,6 +27,7 @@ struct ListedNodes {
       memberOfLog[log] = member
       rest[member] = nil
     }
+    // Match the leader, a stopped server and a standby in turn; one log and one member left over belong together.
     let leader = listed.filter { $0.value.statedRole == .leader }.min { $0.key < $1.key }?.value
     match({ $0.timeline != nil && $0.timeline == leader?[.timeline] && !$0.isDown }, { $0.statedRole == .leader })
     match(\.isDown) { [.stopped, .startFailed, .crashed].contains($0.state) }

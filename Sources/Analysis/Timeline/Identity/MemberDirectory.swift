@@ -21,7 +21,7 @@ public struct MemberDirectory: Sendable {
   private let sources: [Source]
   private(set) var configuration = ConfiguredCluster()
 
-  /// No cluster has more; the names of a forged log would take time with the square of their number.
+  /// The limit on members: no real cluster has more, and matching names takes quadratic time.
   package static let most = 256
 
   public var limitWarning: String? {
@@ -35,10 +35,10 @@ public struct MemberDirectory: Sendable {
     self.sources = sources
     ownerOfSource = Array(repeating: nil, count: contents.count)
     nameSources(by: contents, events)
-    nameOthers(in: events)
+    addMentionedMembers(in: events)
     adopt(configured, hasAgentNames: contents.contains { !$0.names.isEmpty })
-    if !contents.contains(where: \.isAgents) { nameUpstreams(in: events) }
-    nameProxied(in: events)
+    if !contents.contains(where: \.isAgents) { addUpstreams(in: events) }
+    addProxiedServers(in: events)
     collectAliases(from: events)
     copiedRuns = CopiedRuns(events, contents: contents, owner: member(ofSource:))
   }
@@ -51,7 +51,7 @@ public struct MemberDirectory: Sendable {
       let named = event.role == .agent ? event[.name].flatMap { canonical($0) } : nil
       return named ?? shared[event.source]?.member(at: event.arrival)
     case .runtime where event[.name] == "host" && event.outer == nil && event[.process] == nil:
-      // journalctl's mark of a boot names no host, so it counts only in the journal of a single one.
+      // journalctl's `-- Boot … --` names no host, so it counts only in the journal of a single host.
       let hosts = sources.filter { $0.framing.isOfHost && $0.path == sources[event.source]?.path }
       return hosts.isEmpty ? member(ofSource: event.source) : hosts.only.flatMap { canonical($0.name) }
     case .runtime:
@@ -89,9 +89,8 @@ public struct MemberDirectory: Sendable {
     return serverUnits.contains(where: name.includes) && !["exporter", "backup"].contains(where: name.includes)
   }
 
-  public func canonical(_ name: String) -> String? {
-    memberOfAlias[name]
-  }
+  /// The member that has this name or alias.
+  public func canonical(_ name: String) -> String? { memberOfAlias[name] }
 
   /// The member in a container, by the container's name or by the service in `project-service-1`.
   func canonicalContainer(_ name: String) -> String? {
@@ -107,9 +106,7 @@ public struct MemberDirectory: Sendable {
   }
 
   /// The member whose agent or server writes to a source, or nil.
-  public func member(ofSource source: SourceID) -> String? {
-    ownerOfSource[source] ?? nil
-  }
+  public func member(ofSource source: SourceID) -> String? { ownerOfSource[source] ?? nil }
 
   /// The member whose main source this is; if a member has several, the first one is.
   public func member(lookedForIn source: SourceID) -> String? {
@@ -129,9 +126,7 @@ public struct MemberDirectory: Sendable {
   }
 
   /// The source with the lines of the member's agent or server.
-  public func source(of member: String) -> SourceID? {
-    sourceOfOwner[member]
-  }
+  public func source(of member: String) -> SourceID? { sourceOfOwner[member] }
 }
 
 // MARK: - Building
@@ -161,11 +156,12 @@ extension MemberDirectory {
         if let name, ownerOfName[name] == nil, !known.contains(name) { ownerOfName[name] = member }
       }
     }
-    // If no agent prints its own name, `shop-db1` is the container of the db1 that the others ask.
-    for member in contents.allSatisfy(\.names.isEmpty) && known.count < Self.most ? known : [] {
+    // If no agent prints its own name, `shop-db1` is the container of the member that other agents call db1.
+    let areAgentsNameless = contents.allSatisfy(\.names.isEmpty)
+    for member in areAgentsNameless && known.count < Self.most ? known : [] {
       let names = sources.indices.filter { contents[$0].isAgents && ("-" + sources[$0].name).hasSuffix("-" + member) }
         .map { sources[$0].name }
-      if let name = names.distinct.only, !known.contains(name), member.count > ownerOfName[name]?.count ?? 0 {
+      if let name = names.distinct.only, !known.contains(name), member.count > (ownerOfName[name]?.count ?? 0) {
         ownerOfName[name] = member
       }
     }
@@ -175,9 +171,9 @@ extension MemberDirectory {
       ownerOfSource[index] = ownerOfName[source.name] ?? source.nodeName(isAlone: isOneFile, known: known)
       if ownerOfSource[index] == nil { nameless.append(index) }
     }
-    nameNameless(nameless, by: contents, isOneFile: isOneFile)
-    namePromoted(events, by: contents, known: known)
-    nameListed(events, by: contents)
+    assignByFolder(nameless, by: contents, isOneFile: isOneFile)
+    assignByPromotion(events, by: contents, known: known)
+    assignByListing(events, by: contents)
     for (id, source) in shared.sorted(by: { $0.key < $1.key }) {
       for member in source.members where firstSharedOfMember[member] == nil {
         add(member)
@@ -202,9 +198,7 @@ extension MemberDirectory {
     let named = sources.indices.filter { contents[$0].name != nil }
     guard !named.contains(where: { sources[$0].isNamedByPrefix }), named.count < Self.most else { return [:] }
     let agents = named.compactMap { contents[$0].name }.distinct
-    let unnamed = sources.indices.filter {
-      [.compose, .composeTimestamps].contains(sources[$0].framing) && !contents[$0].isAgents
-    }
+    let unnamed = sources.indices.filter { sources[$0].isOfCompose && !contents[$0].isAgents }
     // A container whose programs all log into files may have too few lines to show a server, unlike its siblings.
     let stems = Set(unnamed.filter { contents[$0].isServers }.map { sources[$0].name.filter { !$0.isNumber } })
     let containers = unnamed.map { sources[$0].name }.filter { stems.contains($0.filter { !$0.isNumber }) }.distinct
@@ -239,7 +233,7 @@ extension MemberDirectory {
 
   /// Assigns a server's log without a node name to the agent whose log is closest in the file system, if that is
   /// unambiguous.
-  private mutating func nameNameless(_ nameless: [Int], by contents: [SourceContent], isOneFile: Bool) {
+  private mutating func assignByFolder(_ nameless: [Int], by contents: [SourceContent], isOneFile: Bool) {
     guard !nameless.isEmpty else { return }
     let agents = sources.indices.filter { contents[$0].name != nil }
     var ownersBelow: [[Substring]: Set<String>] = [:]
@@ -252,20 +246,17 @@ extension MemberDirectory {
     }
     let claims = nearest.reduce(into: [String: Int]()) { if let owner = $1 { $0[owner, default: 0] += 1 } }
     for (index, owner) in zip(nameless, nearest) {
-      if let owner, claims[owner] == 1 {
-        ownerOfSource[index] = owner
-      } else {
-        ownerOfSource[index] =
-          nameless.count == 1 && (agents.isEmpty || isOneFile) ? Unnamed.server : sources[index].name
-      }
+      let isOnlyServer = nameless.count == 1 && (agents.isEmpty || isOneFile)
+      let unambiguous = owner.flatMap { claims[$0] == 1 ? $0 : nil }
+      ownerOfSource[index] = unambiguous ?? (isOnlyServer ? Unnamed.server : sources[index].name)
     }
   }
 
   /// A server that is promoted at the moment when an agent takes the lock is that agent's, whatever its file is called.
   ///
   /// If that leaves one such log and one agent without a server, they belong together, too.
-  private mutating func namePromoted(_ events: [TimedEvent], by contents: [SourceContent], known: Set<String>) {
-    // A collector's prefix tells servers apart; a heading or a prompt is only somebody's word for one.
+  private mutating func assignByPromotion(_ events: [TimedEvent], by contents: [SourceContent], known: Set<String>) {
+    // A collector's prefix identifies a server; a heading or a prompt in pasted text is only an informal label.
     let unnamed = sources.indices.filter {
       !contents[$0].isAgents && (!sources[$0].isNamedByPrefix || sources[$0].framing == .plain)
     }
@@ -288,7 +279,7 @@ extension MemberDirectory {
   }
 
   /// Gives logs without a member's name the names of a listing.
-  private mutating func nameListed(_ events: [TimedEvent], by contents: [SourceContent]) {
+  private mutating func assignByListing(_ events: [TimedEvent], by contents: [SourceContent]) {
     let logs = Set(ownerOfSource.indices.compactMap { contents[$0].names.isEmpty ? ownerOfSource[$0] : nil })
       .subtracting(contents.flatMap(\.names))
     guard !logs.isEmpty, events.contains(where: { $0.event.kind == .clusterMemberListed }) else { return }
@@ -313,7 +304,8 @@ extension MemberDirectory {
   /// Takes the configuration that names one of the members, or the only one if no names contradict it.
   private mutating func adopt(_ all: [ConfiguredCluster], hasAgentNames: Bool) {
     let named = all.filter { $0.hosts.keys.contains(where: members.contains) }
-    configuration = named.only ?? all.only.flatMap { $0.hosts.isEmpty || !hasAgentNames ? $0 : nil } ?? configuration
+    let uncontradicted = all.only.flatMap { $0.hosts.isEmpty || !hasAgentNames ? $0 : nil }
+    configuration = named.only ?? uncontradicted ?? configuration
     let owners = configuration.hosts.flatMap { member, hosts in hosts.distinct.map { (host: $0, member: member) } }
     // Several members on one host cannot be told apart by it.
     for (host, member) in owners where members.contains(member) && owners.count(where: { $0.host == host }) == 1 {
@@ -322,7 +314,7 @@ extension MemberDirectory {
   }
 
   /// Adds members that only other members mention.
-  private mutating func nameOthers(in events: [TimedEvent]) {
+  private mutating func addMentionedMembers(in events: [TimedEvent]) {
     let naming: [EventKind] = [
       .agentHeartbeat, .agentLockOwner, .candidatePeerAnswered, .candidatePeerUnreachable, .candidatePeerRefused,
       .clusterMemberListed, .operatorRequested, .operatorProceeding, .cloneStarted, .cloneFailed, .rewindFailed,
@@ -339,7 +331,7 @@ extension MemberDirectory {
   }
 
   /// Without lines of an agent, the host that a standby replicates from is the only name of its primary.
-  private mutating func nameUpstreams(in events: [TimedEvent]) {
+  private mutating func addUpstreams(in events: [TimedEvent]) {
     for event in events.of([.replicationConnectFailed]) {
       guard let host = event[.host], canonical(host) == nil, host.contains(where: \.isLetter), !host.contains(":")
       else { continue }
@@ -353,7 +345,7 @@ extension MemberDirectory {
 
   /// Servers in a proxy's write backends are members if the proxy uses the cluster's names, or if there are no other
   /// lines.
-  private mutating func nameProxied(in events: [TimedEvent]) {
+  private mutating func addProxiedServers(in events: [TimedEvent]) {
     let lines = events.of([.proxyServerUp, .proxyServerDown])
     let writeBackends = Set(lines.compactMap { $0[.backend] }).filter { !ProxyHistory.isForReads($0) }
     let servers = lines.compactMap { line -> (backend: String, name: String)? in
@@ -398,8 +390,8 @@ extension MemberDirectory {
     guard members.count > 1, byNumber.count == members.count, byNumber[nil] == nil else { return [:] }
     let backends = Dictionary(grouping: events.of([.proxyServerUp, .proxyServerDown])) { $0[.backend] ?? "" }
       .mapValues { Set($0.compactMap { $0[.server] }) }
-    // Beside a backend with the members' own names, it leads to another cluster.
-    guard backends.values.joined().allSatisfy({ canonical($0) ?? memberNamed(within: $0) == nil }) else { return [:] }
+    // If any backend uses the members' own names, a backend with other names leads to another cluster.
+    guard backends.values.joined().allSatisfy({ (canonical($0) ?? memberNamed(within: $0)) == nil }) else { return [:] }
     let own = backends.filter { backend, servers in
       Set(servers.map(number)) == Set(byNumber.keys) && servers.count == members.count
         && !servers.contains { ProxyHistory.isOfOtherProgram(backend, server: $0) }

@@ -6,7 +6,7 @@ extension IdentifiedLog {
 
   /// The cluster's name in the members' answers and in Patroni's keys, if they agree; a DCS may serve other clusters, too.
   package var mentionedScope: String? {
-    let answers = occurrences.of(.candidatePeerAnswered).filter { $0[.value] ?? $0[.member] == $0[.member] }
+    let answers = occurrences.of(.candidatePeerAnswered).filter { $0[.value] == nil || $0[.value] == $0[.member] }
     let keys = occurrences.of(.dcsUnreachable).suffix(Self.searchedLines).compactMap { line -> String? in
       guard line.role == .agent, let parts = line.text.after("/service/")?.split(separator: "/"), parts.count > 1,
         ["leader", "members", "?recurs"].contains(where: { parts[1].hasPrefix($0) })
@@ -28,7 +28,8 @@ extension IdentifiedLog {
       directory.canonical(host) == nil
     else { return nil }
     let isLogged = sources.contains { MemberPlace.service($0.name) == host || $0.name == host }
-    return ComponentRole(entranceNamed: host) ?? (isLogged ? .proxy : nil) == program ? host : nil
+    let role = ComponentRole(entranceNamed: host) ?? (isLogged ? .proxy : nil)
+    return role == program ? host : nil
   }
 
   /// The hosts whose journals or files have the lines of members.
@@ -54,7 +55,7 @@ extension String {
     "backup", "snapshot", "defrag", "exporter", "init", "cleanup", "template", "ui",
   ]
 
-  /// Whether a service is only named after the program that it looks after, as `haproxy-exporter` is.
+  /// Whether a service is an auxiliary one that is named after another program, as `haproxy-exporter` is.
   var isNameOfCompanion: Bool {
     lowercased().split { !$0.isLetter }.contains(where: Self.companions.contains)
   }

@@ -8,7 +8,7 @@ struct NeighbourServer {
   /// The positions of the lines in the log.
   private(set) var lines: Set<Int> = []
 
-  /// Several, because a slow round may report what Patroni saw before the change.
+  /// One heartbeat is not enough, because a slow round may report what Patroni saw before the change.
   private static let enoughBeats = 2
 
   private static let ofRestart: Set<EventKind> = [
@@ -74,7 +74,7 @@ struct NeighbourServer {
       if restart.isInOrder { lines.formUnion(restart.lines) } else { unordered.append((member, restart.lines)) }
     }
     guard !unordered.isEmpty else { return }
-    // Between files, a wrong time zone could fake all that, so a process must show that a second server ran on.
+    // Across files, a wrong time zone gives the same pattern, so a checkpointer must prove a second running server.
     let lives = Self.checkpointers(in: events)
     for (member, found) in unordered {
       let hasOutlived = lives.contains { process, life in

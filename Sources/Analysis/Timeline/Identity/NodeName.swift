@@ -14,7 +14,7 @@ extension Source {
       places[first...].map { String(name[parts[first].startIndex..<parts[$0].endIndex]) }
     }
     if let own = pieces.filter(known.contains).max(by: { $0.count < $1.count }) { return own }
-    let isRelevant = parts.map { !$0.isEmpty && !$0.allSatisfy(\.isNumber) && !Self.common.contains($0.lowercased()) }
+    let isRelevant = parts.map { !$0.isEmpty && !$0.allSatisfy(\.isNumber) && !Self.generic.contains($0.lowercased()) }
     guard let first = isRelevant.firstIndex(of: true), let last = isRelevant.lastIndex(of: true) else { return nil }
     // A single letter only tells hosts of one kind apart, as in `db-a`.
     let isSuffix =
@@ -26,7 +26,7 @@ extension Source {
   private static let hosts: Set<String> = ["db", "database", "pg", "node", "server"]
 
   /// Words for programs, logs and roles, which do not name a node.
-  private static let common: Set<String> = [
+  private static let generic: Set<String> = [
     "postgresql", "postgres", "pg", "psql", "patroni", "patronictl", "pgbouncer", "haproxy", "etcd", "consul", "log",
     "logs", "csv", "json", "txt", "server", "servers", "service", "db", "database", "cluster", "main", "data", "input",
     "output", "stdin", "stdout", "stderr", "console", "messages", "syslog", "journal", "journalctl", "daemon", "kernel",

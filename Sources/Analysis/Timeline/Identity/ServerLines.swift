@@ -5,26 +5,28 @@ struct ServerLines {
   private(set) var lines: [Occurrence] = []
 
   init(among all: [Occurrence], agent: AgentHistory) {
-    var intruder: Occurrence?
-    var isLeftAlone = false
+    var secondServer: Occurrence?
+    var runsWithoutAgent = false
     for line in all {
-      if line.leavesServerRunning || line.role == .agent { isLeftAlone = line.leavesServerRunning }
+      if line.leavesServerRunning || line.role == .agent { runsWithoutAgent = line.leavesServerRunning }
       // The end of the agent's unit does not affect a server that runs without the agent.
-      if isLeftAlone, line.kind == .runtimeStateChanged, line.isOfAgentUnit, !line.killsServer { continue }
-      // Patroni starts its server itself, and reports it if the distribution's unit has stopped it.
+      if runsWithoutAgent, line.kind == .runtimeStateChanged, line.isOfAgentUnit, !line.killsServer { continue }
+      // Patroni starts PostgreSQL itself and would report a stop, so lines about the `postgresql` unit add nothing.
       if line.role == .runtime, line.event.unit?.hasPrefix("postgresql") == true, agent.isRegular,
         let beat = agent.heartbeats.last(upTo: line.at), line.at < beat.at + agent.pace.expiry
       {
         continue
       }
       if line.isBoot, !agent.isInterrupted(by: line) { continue }
-      if Self.isOfSecondServer(line, among: all) { intruder = line }
-      if let intruder, line.at < intruder.at + Slack.step, line.event.processID == intruder.event.processID { continue }
+      if Self.isOfSecondServer(line, among: all) { secondServer = line }
+      if let other = secondServer, line.at < other.at + Slack.step, line.event.processID == other.event.processID {
+        continue
+      }
       lines.append(line)
     }
   }
 
-  /// Whether the line is of a server that cannot start because this one, which goes on, has the directory or the port.
+  /// Whether the line is from a second server that cannot start because the running one holds the directory or port.
   private static func isOfSecondServer(_ line: Occurrence, among all: [Occurrence]) -> Bool {
     guard [.serverStarting, .serverStartFailed].contains(line.kind) else { return false }
     let next = all.after(index: line.index - 1).prefix(12)
@@ -36,11 +38,10 @@ struct ServerLines {
     }
     return isRefused && (life?.kind == .agentHeartbeat || life?.kind == .serverCheckpoint)
   }
-
 }
 
 extension AgentHistory {
-  /// A host's clock may be wrong while it boots, which puts those lines among the rounds of an agent at work.
+  /// Whether the heartbeats pause at a boot; a booting host's wrong clock can put old boot lines among them.
   func isInterrupted(by boot: Occurrence) -> Bool {
     guard let last = lastSign(upTo: boot.at) else { return false }
     return heartbeats.after(index: boot.index).first.map { $0.at > last.at + pace.round + Slack.step } ?? true

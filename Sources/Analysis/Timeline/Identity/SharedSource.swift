@@ -41,7 +41,7 @@ struct SharedSource: Sendable {
       guard let before = lines[index - 1].event.stamp, let after = lines[index].event.stamp else { return false }
       return after.milliseconds < before.milliseconds - 1000
     }
-    // Where each host has two logs, they come in the order of the first host's.
+    // If each host has two logs, they were pasted in the same order as those of the first host.
     return lines[0].event.role == .agent ? steps.last : steps.first
   }
 }

@@ -16,10 +16,10 @@ struct SourceContent {
   /// The arrival of the pooler's first line, if other programs have logged here before it.
   private(set) var poolersFirstLine: Int?
   private(set) var hasPooler = false
-  private var hasServersTime = false
+  private var hasServerRecord = false
   private var hasFailedStart = false
   private var cannotFollow = false
-  private var isOperated = false
+  private var hasToolOutput = false
   /// Whether its server keeps the cluster's state and is no member, such as the monitor of pg_auto_failover.
   private var isStore = false
   private var serverLines = 0
@@ -34,19 +34,19 @@ struct SourceContent {
       guard source >= 0, role != .client || !all[source].isClients || kind == .dcsMemberChanged else { continue }
       all[source].add(events[index].event)
     }
-    // Among lines with names, a quoted message is a member's log only behind its name; else the others tell whose it is.
+    // In an input with name prefixes, a standby's quoted error is a member's log only if it has such a prefix itself.
     let named = Set(sources.filter(\.isNamedByPrefix).map(\.input))
     for index in sources.indices
     where all[index].cannotFollow && !all[index].isAgents && named.contains(sources[index].input) {
-      (all[index].hasServersTime, all[index].serverLines) = (sources[index].isNamedByPrefix, 0)
+      (all[index].hasServerRecord, all[index].serverLines) = (sources[index].isNamedByPrefix, 0)
     }
     return all
   }
 
-  /// Whether it has lines of a server; output of a tool that was pasted into a file has no time of its own and is no
-  /// member's log.
+  /// Whether it has lines of a server; pasted output of a tool has no time of its own and is no member's log.
   var isServers: Bool {
-    !isStore && (hasServersTime || (hasFailedStart || !isAgents && serverLines >= 3) && !isOperated)
+    let hasUndatedServerLines = hasFailedStart || !isAgents && serverLines >= 3
+    return !isStore && (hasServerRecord || hasUndatedServerLines && !hasToolOutput)
   }
 
   /// The name that all agents in it print; nil if there are several.
@@ -65,7 +65,7 @@ struct SourceContent {
       isAgents = true
       if let name = event[.name] { names.insert(name) } else { addServerLine(event) }
     case .server: addServerLine(event)
-    case .operation: isOperated = true
+    case .operation: hasToolOutput = true
     case .dcs: stores.insert(event.component.name)
     case .client: isClients = true
     case .proxy, .pooler, .runtime: break
@@ -73,10 +73,10 @@ struct SourceContent {
   }
 
   private mutating func addServerLine(_ event: Event) {
-    if hasServersTime { return }
+    if hasServerRecord { return }
     serverLines += 1
     cannotFollow = cannotFollow || event.cannotFollow
-    hasServersTime = event.isRecord
+    hasServerRecord = event.isRecord
     hasFailedStart = hasFailedStart || event.kind == .agentStartFailed
   }
 }

@@ -10,9 +10,7 @@ enum SupervisedPrograms {
     var others = Set(lines.compactMap { $0[.name] }).filter { !isKnown($0) }
     guard !others.isEmpty else { return }
     others.subtract(events.lazy.compactMap(\.agentName))
-    events.removeAll { line in
-      line.event.shows(.supervised) && line.event[.name].map(others.contains) == true
-    }
+    events.removeAll { $0.event.shows(.supervised) && $0.event[.name].map(others.contains) == true }
   }
 
   /// A known name may be followed by a number, as in `etcd-2`.

@@ -3,6 +3,7 @@ import Model
 
 /// Decides what each client without a parser proves, now that its times can be compared with the cluster's.
 struct ClientSources: Sendable {
+  /// The judgement on one client's log.
   struct Client {
     var use: ClientUse
     var by: TimedEvent
@@ -16,7 +17,6 @@ struct ClientSources: Sendable {
     var lastingFailure: Event?
     /// Whether its container has exited with code 0 after its last line.
     var hasFinished = false
-
   }
 
   private(set) var clients: [SourceID: Client] = [:]
@@ -24,7 +24,7 @@ struct ClientSources: Sendable {
   /// After so many failed connections, a client is one that tries again.
   static let fewestRetries = 5
 
-  /// Gives the attempts of those that write their kinds, and removes the lines that prove nothing.
+  /// Marks the attempts of each client as writes or reads, and removes the lines that prove nothing.
   ///
   /// `observe` reads the events that are left without these clients.
   init(
@@ -33,20 +33,18 @@ struct ClientSources: Sendable {
     besides foreign: [String],
     observe: ([TimedEvent]) -> Observations
   ) {
-    func isLoose(_ kind: EventKind) -> Bool { kind == .clientSucceeded || kind == .clientFailed }
+    func isUnclassified(_ kind: EventKind) -> Bool { kind == .clientSucceeded || kind == .clientFailed }
     let isOutside = sources.map { $0.outsider != nil }
     let own = events.indices.filter {
       let kind = events[$0].event.kind
-      return isLoose(kind) || kind.isOfClient && isOutside[events[$0].event.source] == true
+      return isUnclassified(kind) || kind.isOfClient && isOutside[events[$0].event.source] == true
     }
     guard !own.isEmpty else { return }
     let guessed = Set(own)
     let cluster = observe(events.indices.filter { !guessed.contains($0) }.map { events[$0] })
     let stops = ShownStops(cluster, until: events.last?.at ?? cluster.log.lastAt)
     let hosts = ClusterHosts(cluster.tracks)
-    let cleanExits = events.filter { $0.event.kind == .runtimeExited && $0.event[.code] == "0" }.suffix(100).map(
-      \.event
-    )
+    let cleanExits = events.filter { $0.event.kind == .runtimeExited && $0.event[.code] == "0" }.suffix(100)
 
     let isAlone = own.count == events.count
     var removed = Set<Int>()
@@ -55,14 +53,14 @@ struct ClientSources: Sendable {
     let hasOwnClient = cluster.tracks.clients.isObserved || destinations.values.contains(.cluster)
     for (source, places) in placesBySource {
       guard let outsider = sources[source]?.outsider else { continue }
-      // What a failure says comes before who said it: one about another host shows nothing.
+      // A failure that names another host says nothing about the cluster, whichever client logged it.
       let elsewhere = outsider.isGiven ? [] : Set(places.filter { hosts.isAboutOtherService(events[$0].event) })
       removed.formUnion(elsewhere)
       let lines = places.filter { !elsewhere.contains($0) }.map { events[$0] }
-      let isOthers = lines.prefix(100).contains { line in
+      let namesForeignService = lines.prefix(100).contains { line in
         foreign.contains { line.event[.error]?.contains("\"\($0.withoutReplicaNumber)\"") == true }
       }
-      guard !lines.isEmpty, !isOthers else { continue }
+      guard !lines.isEmpty, !namesForeignService else { continue }
       // The only writer of a project probably knows the cluster by an alias.
       let mayUseAlias = !hasOwnClient && outsider.use == .writes
       let destination = destinations[source].flatMap { mayUseAlias ? nil : $0 } ?? .unknown
@@ -70,20 +68,19 @@ struct ClientSources: Sendable {
       let test = ClientTest(lines, failingElsewhereAt: otherFailures, saying: outsider, to: destination, against: stops)
       clients[source] = test.client()
       clients[source]?.hasFinished = cleanExits.contains { exit in
-        exit.arrival > lines[lines.count - 1].event.arrival
-          && exit[.name]?.isContainer(ofSource: sources[source]?.name ?? "") == true
+        exit.event.arrival > lines[lines.count - 1].event.arrival
+          && exit.event[.name]?.isContainer(ofSource: sources[source]?.name ?? "") == true
       }
-
     }
     for (source, places) in placesBySource {
       let client = clients[source]
       for place in places {
-        let isVoid = client?.isContradicted == true && !events[place].event.kind.isClientFailure
-        guard !isVoid, let kind = client?.use.kind(of: events[place].event, isAlone: isAlone) else {
+        let isFalseSuccess = client?.isContradicted == true && !events[place].event.kind.isClientFailure
+        guard !isFalseSuccess, let kind = client?.use.kind(of: events[place].event, isAlone: isAlone) else {
           removed.insert(place)
           continue
         }
-        // The server has answered, so that the way to it and the server itself work.
+        // An error from PostgreSQL itself shows that the server is reachable and running, so it is no outage.
         let isOwnMistake =
           events[place].event.isAnswerOfServer && sources[source]?.outsider?.isGiven != true && !isAlone
         events[place].event = events[place].event.meaning(isOwnMistake ? .clientFailed : kind).ofClient
@@ -101,7 +98,8 @@ extension ClientUse {
     case .writes: return hasFailed ? .clientWriteFailed : .clientWriteSucceeded
     case .reads: return hasFailed ? .clientReadFailed : .clientReadSucceeded
     case .unclear, .errors:
-      return !hasFailed ? .clientSucceeded : isAlone && self == .errors ? line.kind : .clientFailed
+      guard hasFailed else { return .clientSucceeded }
+      return isAlone && self == .errors ? line.kind : .clientFailed
     case .untimed: return isAlone ? line.kind : nil
     case .unrelated: return nil
     }

@@ -1,7 +1,7 @@
 import Algorithms
 import Model
 
-/// Tests a source that only its words make a client against the stops that the cluster shows.
+/// Decides whether a presumed client uses the cluster, by comparing its failures and pauses with the cluster's stops.
 struct ClientTest {
   /// A time without successes that has failures, or is longer than the client's usual pause.
   private struct Gap {
@@ -21,7 +21,7 @@ struct ClientTest {
   private let rhythm: Double
   private var gaps: [Gap] = []
 
-  /// `otherFailures` are the times at which it failed to reach another service; such a pause says nothing of the cluster.
+  /// `otherFailures` are the times of failures to reach another service; such a pause says nothing of the cluster.
   init(
     _ lines: [TimedEvent],
     failingElsewhereAt otherFailures: [Instant],
@@ -29,8 +29,7 @@ struct ClientTest {
     to destination: ClusterHosts.Destination,
     against stops: ShownStops
   ) {
-    self.destination = destination
-    (self.lines, self.outsider, self.stops) = (lines, outsider, stops)
+    (self.lines, self.outsider, self.destination, self.stops) = (lines, outsider, destination, stops)
     successes = lines.filter { !$0.event.kind.isClientFailure }.map(\.at)
     rhythm = successes.adjacentPairs().map { $1.seconds(since: $0) }.median ?? Slack.stamp
     let longestPause = max(rhythm * 2, rhythm + Slack.printedAge)
@@ -50,7 +49,7 @@ struct ClientTest {
     if !gap.failures.isEmpty { gaps.append(gap) }
   }
 
-  /// Nil for another service.
+  /// The judgement on the client; nil if it uses another service.
   func client() -> ClientSources.Client? {
     var client = ClientSources.Client(use: outsider.use, by: lines.first { !$0.event.kind.isClientFailure } ?? lines[0])
     if outsider.use == .untimed { client.lastingFailure = lastingFailure }
@@ -66,11 +65,10 @@ struct ClientTest {
     let contradictions = contradictions(in: stops.blockades)
     let (isConsistent, failsWithCluster) = (contradictions == 0, sharedFailures > contradictions)
     let followsCluster = failsWithCluster || isConsistent && pausesWithCluster
-    let isTied =
-      outsider.speaksPostgres && destination != .other || failsWithCluster
-      || isConsistent && (blamesCluster || startsWithCluster || followsCluster && !endsInFailure)
-    guard isTied else {
-      // It may write to another database, so its lasting failure is a question and no outage.
+    let isKnownByDriver = outsider.speaksPostgres && destination != .other
+    var hasWeakerTie: Bool { blamesCluster || startsWithCluster || followsCluster && !endsInFailure }
+    guard isKnownByDriver || failsWithCluster || isConsistent && hasWeakerTie else {
+      // The client may write to another database, so its lasting failure raises a question but proves no outage.
       client.use = .unclear
       return isConsistent && mayFailWithCluster ? client : nil
     }
@@ -82,7 +80,7 @@ struct ClientTest {
 
   // MARK: - Contradiction
 
-  /// The number of periods in which it succeeded, and did not fail for even half as long.
+  /// The number of these periods in which the client succeeded, and had no run of failures even half as long.
   ///
   /// The edges are left out, as a write is logged after its commit, and perhaps by another clock.
   private func contradictions(in periods: [Window]) -> Int {
@@ -92,10 +90,8 @@ struct ClientTest {
       guard seconds > 2 * Slack.step, successes.within(period.widened(bySeconds: -Slack.step)).count > 1 else {
         return false
       }
-      let own = failing[failing.partitioningIndex { $0.to ?? period.from >= period.from }...].prefix(
-        while: period.overlaps
-      )
-      return !own.contains { $0.seconds ?? .infinity >= seconds / 2 }
+      let later = failing[failing.partitioningIndex { ($0.to ?? period.from) >= period.from }...]
+      return !later.prefix(while: period.overlaps).contains { ($0.seconds ?? .infinity) >= seconds / 2 }
     }
   }
 
@@ -103,7 +99,7 @@ struct ClientTest {
 
   private var endsInFailure: Bool { lines.last?.event.kind.isClientFailure == true }
 
-  /// Whether it succeeds at a fixed pace, as a probe does.
+  /// Whether the client succeeds at a fixed pace, as a probe does.
   private var isRegular: Bool {
     let onTime = successes.adjacentPairs().count {
       abs($1.seconds(since: $0) - rhythm) <= max(rhythm / 4, Slack.answer)
@@ -111,7 +107,7 @@ struct ClientTest {
     return onTime * 2 >= successes.count
   }
 
-  /// Whether its last failures may be the cluster's: they go on, or it has had no trouble of its own before.
+  /// Whether the cluster may have caused the last failures: they last until the end, or all earlier ones match a stop.
   private var mayFailWithCluster: Bool {
     guard endsInFailure, let last = lines.last else { return false }
     return stops.logEnd <= last.at + rhythm + ClientTime.timeout || runs.dropLast().allSatisfy(failsWithStop)
@@ -124,17 +120,18 @@ struct ClientTest {
     !runs.isEmpty && (destination == .cluster || outsider.isTied && destination != .other)
   }
 
-  /// The number of its runs of failures that begin and end with a stop.
+  /// The number of the client's runs of failures that begin and end with a stop of the cluster.
   private var sharedFailures: Int {
     let runs = runs
     let (others, matched) = runs.filter { $0.failures.count > 1 || outsider.isTied }.partitioned(by: failsWithStop)
     let undated = others.count { $0.firstGood != nil && $0.failures.count >= ClientSources.fewestRetries }
     let tied = matched.count + (undated <= stops.undatedRestarts ? undated : 0)
-    // A service that fails all the time also does so at that moment.
-    return runs.count <= (isRegular || outsider.isTied ? 3 * tied : tied) ? tied : 0
+    // A service that fails often also fails during a stop by chance, so enough of its runs must match.
+    let mostRuns = isRegular || outsider.isTied ? 3 * tied : tied
+    return runs.count <= mostRuns ? tied : 0
   }
 
-  /// Whether it failed from its start until the cluster first took writes.
+  /// Whether the client failed from its start until the cluster first accepted writes.
   private var startsWithCluster: Bool {
     guard outsider.use == .writes, let gap = gaps.first, gap.lastGood == nil, let end = gap.firstGood else {
       return false
@@ -142,7 +139,7 @@ struct ClientTest {
     return gap.failures.count > 1 && stops.opening?.contains(end) == true
   }
 
-  /// Whether it waits without a line for as long as the cluster takes no writes, and seldom otherwise.
+  /// Whether the client pauses silently while the cluster accepts no writes, and seldom otherwise.
   private var pausesWithCluster: Bool {
     // Every service pauses with the whole stack, so that pause shows nothing.
     let closed = gaps.filter { gap in
@@ -150,15 +147,15 @@ struct ClientTest {
       return !stops.stackStops.contains(where: Window(from: lastGood, to: end).overlaps)
     }
     let (others, matched) = closed.partitioned(by: pausesWithOutage)
-    let long = others.count { $0.firstGood ?? .undated > ($0.lastGood ?? .undated) + ClientOutage.patience(rhythm) }
+    let long = others.count { ($0.firstGood ?? .undated) > ($0.lastGood ?? .undated) + ClientOutage.patience(rhythm) }
     return !matched.isEmpty && (outsider.speaksPostgres || long - stops.undatedRestarts < matched.count)
   }
 
-  /// A reader goes on through a promotion.
+  /// Whether the client pauses at every promotion, as a writer must; a reader goes on.
   private var waitsForEachPromotion: Bool {
     guard let first = successes.first, let last = successes.last else { return false }
     return stops.promotions.within(Window(from: first + Slack.stamp, to: last)).allSatisfy { promotion in
-      let gap = gaps[..<gaps.partitioningIndex { $0.lastGood ?? promotion > promotion }].last
+      let gap = gaps[..<gaps.partitioningIndex { ($0.lastGood ?? promotion) > promotion }].last
       return gap.map { promotion <= ($0.firstGood ?? promotion) + Slack.stamp } ?? false
     }
   }
@@ -196,7 +193,7 @@ struct ClientTest {
     let earlier = stops.outages.within(Window(from: lastGood - Horizon.lately, to: lastGood))
     // An outage of unknown length would fit any pause, so only its first round counts.
     let isLate = earlier.contains {
-      min($0.certainAt, $0.at + PatroniDefaults.loopWait) + Slack.step < lastGood && $0.end ?? lastGood > lastGood
+      min($0.certainAt, $0.at + PatroniDefaults.loopWait) + Slack.step < lastGood && ($0.end ?? lastGood) > lastGood
     }
     guard outsider.speaksPostgres || !isLate else { return false }
     let delay = outsider.speaksPostgres ? PatroniDefaults.ttl : rhythm + Slack.step
@@ -216,9 +213,9 @@ struct ClientTest {
   private var lastingFailure: Event? {
     let events = lines.map(\.event)
     let lastSuccess = events.filter { !$0.kind.isClientFailure }.map(\.arrival).max()
-    // A client that logs only errors may work again, but only if the log shows something come back.
+    // A client that logs only errors may have recovered unseen if a primary, a proxy or a pooler came back.
     guard let worked = lastSuccess ?? (stops.showsReturn ? nil : Int.min) else { return nil }
-    // The sessions that a failover ends do not try again, while each run of psql does.
+    // A session that a failover ends does not reconnect, whereas each run of psql is a new attempt.
     let later = events.filter { $0.arrival > worked }
     let retries = later.count { $0.kind != .clientWriteFailed || $0.reason == .readOnly }
     return retries >= ClientSources.fewestRetries || later.count { $0.shows(.namesDriver) } > 1 ? later.last : nil

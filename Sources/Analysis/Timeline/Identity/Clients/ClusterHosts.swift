@@ -16,9 +16,8 @@ struct ClusterHosts {
 
   init(_ cluster: ClusterTracks) {
     self.cluster = cluster
-    let logs = Set(
-      cluster.log.chronology.events.lazy.map(\.event).filter { [.proxy, .pooler].contains($0.role) }.map(\.source)
-    )
+    let lines = cluster.log.chronology.events.lazy.map(\.event)
+    let logs = Set(lines.filter { [.proxy, .pooler].contains($0.role) }.map(\.source))
     let named = cluster.log.sources.filter { ComponentRole(entranceNamed: $0.name) != nil }
     entrances = (logs.compactMap { cluster.log.sources[$0] } + named).filter(\.isOfCompose).map {
       String($0.name.withoutReplicaNumber)
@@ -32,9 +31,10 @@ struct ClusterHosts {
     // Only in a Compose project are hosts named like their logs.
     guard errors.first.flatMap({ cluster.log.sources[$0.source] })?.isOfCompose == true else { return .unknown }
     let hosts = errors.compactMap { $0[.error].flatMap(Self.host) }
-    return hosts.isEmpty
-      || hosts.contains { host in mayBeOwn(host) || entrances.contains { $0.isContainer(ofSource: host) } }
-      ? .unknown : .other
+    let mayBeCluster = hosts.contains { host in
+      mayBelongToCluster(host) || entrances.contains { $0.isContainer(ofSource: host) }
+    }
+    return hosts.isEmpty || mayBeCluster ? .unknown : .other
   }
 
   /// Whether a failure in a client's own words names a host that is not the cluster's: "cannot reach storage:9000".
@@ -48,7 +48,7 @@ struct ClusterHosts {
       else { return nil }
       return String(parts[0])
     }
-    return !hosts.isEmpty && !hosts.contains { mayBeOwn($0) || isEntrance($0) }
+    return !hosts.isEmpty && !hosts.contains { mayBelongToCluster($0) || isEntrance($0) }
   }
 
   private static let wordsBeforeAddress: Set = ["tcp", "to", "reach", "host", "addr", "address", "endpoint", "connect"]
@@ -56,11 +56,11 @@ struct ClusterHosts {
   private static let usualPorts: Set = [5432, 5433, 6432, 5000, 5001]
 
   private func isEntrance(_ host: String) -> Bool {
-    entrances.contains { $0 == host || $0.isContainer(ofSource: host) && mayBeOwn(host) }
+    entrances.contains { $0 == host || $0.isContainer(ofSource: host) && mayBelongToCluster(host) }
   }
 
-  /// A proxy need not log, and an address may be anybody's.
-  private func mayBeOwn(_ host: String) -> Bool {
+  /// Whether a host may be the cluster's; a proxy may have no log, and an IP address may be any host's.
+  private func mayBelongToCluster(_ host: String) -> Bool {
     let words: [Substring] = host.lowercased().split { !$0.isLetter }
     return words.isEmpty || !Set(words).isDisjoint(with: ["localhost", "lb", "proxy", "pooler"])
       || ComponentRole(entranceNamed: host) != nil || cluster.log.directory.canonical(host) != nil

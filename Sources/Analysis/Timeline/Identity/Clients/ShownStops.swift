@@ -3,6 +3,7 @@ import Model
 
 /// When writes stopped according to the cluster's own lines and to known clients.
 struct ShownStops {
+  /// One interruption of writes.
   struct Stop: Timed {
     /// The first sign.
     var at: Instant
@@ -40,30 +41,27 @@ struct ShownStops {
     }
     outages = (changes + writes.outages.map { Stop(at: $0.at, certainAt: $0.onset, end: $0.window.to) })
       .sorted { $0.at < $1.at }
-    let losses = occurrences.of(
-      .leaderDemoting,
-      .replicationBroken,
-      .serverBackendCrashed,
-      .proxyStopping,
-      .poolerStopping
-    )
-    signs =
-      (losses.filter(cluster.tracks.coverage.hasTime).map { Stop(at: $0.at, certainAt: $0.at) }
-      + Self.silences(in: cluster, until: end))
+    let lossKinds: [EventKind] = [
+      .leaderDemoting, .replicationBroken, .serverBackendCrashed, .proxyStopping, .poolerStopping,
+    ]
+    let losses = occurrences.of(lossKinds).filter(cluster.tracks.coverage.hasTime)
+    signs = (losses.map { Stop(at: $0.at, certainAt: $0.at) } + Self.silences(in: cluster, until: end))
       .sorted { $0.at < $1.at }
 
     let lost = writes.breaks.filter { $0.link == .server }
-    let areAllHeard =
-      cluster.log.directory.members.count > 1 && cluster.log.directory.members.allSatisfy(cluster.tracks.isLogging)
+    let members = cluster.log.directory.members
+    let areAllHeard = members.count > 1 && members.allSatisfy(cluster.tracks.isLogging)
     let certain = lost.filter {
       areAllHeard && $0.basis != .presumed(.silence) && cluster.silences.coversAllHeard(during: $0.window)
     }
-    func inside(_ part: LinkBreak) -> Window { Window(from: part.certainAt, to: part.window.to ?? cluster.log.lastAt) }
-    vacancies = certain.map(inside)
+    func certainWindow(_ part: LinkBreak) -> Window {
+      Window(from: part.certainAt, to: part.window.to ?? cluster.log.lastAt)
+    }
+    vacancies = certain.map(certainWindow)
     let entranceStops = Set<Int?>(disturbances.filter(\.stopsEntrance).map(\.number))
     let exits = writes.breaks.filter { entranceStops.contains($0.disturbance) }
     let ofClients = writes.outages.compactMap(\.client)
-    blockades = (lost + exits).map(inside) + ofClients.map(\.window)
+    blockades = (lost + exits).map(certainWindow) + ofClients.map(\.window)
     stackStops = disturbances.filter { $0.kind == .stackStop }.map(\.window)
     promotions = occurrences.of(.leaderAcquired).filter { $0.reason == .lock }.map(\.at)
     opening = cluster.tracks.startup?.to.map { Window(from: $0 - ProxyTime.reconnection - Slack.step, to: $0) }

@@ -15,14 +15,14 @@ enum ExitTimes {
       let (exit, line) = (events[place], events[last])
       // What arrived after the exit without a time stays after it.
       let first = events[place...last].stablePartition { later in
-        later.event.arrival >= exit.event.arrival && later.event.stamp ?? later.event.outer == nil
-          && later.latest >= line.at
+        let isUndated = later.event.stamp == nil && later.event.outer == nil
+        return isUndated && later.event.arrival >= exit.event.arrival && later.latest >= line.at
       }
       for moved in first..<last + 1 { (events[moved].at, events[moved].earliest) = (line.at, line.earliest) }
     }
   }
 
-  /// Each search may pass all later events.
+  /// Limits the work, as the search for each exit may scan all later events.
   private static let mostExits = 64
 
   /// The place of the last line that the member wrote without a new start or a pause, within the bounds of its exit.

@@ -3,16 +3,13 @@ public import Model
 /// An event with its instant and the member on whose node it happened.
 ///
 /// Outside this module it is evidence: its time and fields can be quoted, but neither its kind nor its text is known.
-/// It refers to the log that it is from, so that a copy costs little.
+/// It holds only a reference to its log and an index, so copies are cheap.
 public struct Occurrence: Hashable, Sendable {
   private let log: OccurrenceLog
   /// The position among all events in time order.
   public let index: Int
 
-  init(_ index: Int, in log: OccurrenceLog) {
-    self.index = index
-    self.log = log
-  }
+  init(_ index: Int, in log: OccurrenceLog) { (self.index, self.log) = (index, log) }
 
   /// The member whose agent, server or container the line is about; nil for proxies, poolers, DCS members and clients.
   public var member: String? { log.members[index] }
@@ -35,8 +32,9 @@ public struct Occurrence: Hashable, Sendable {
   var matches: [RuleMatch] { log.events[index].event.matches }
   var record: Int? { log.events[index].event.record }
   var arrival: Int { log.events[index].event.arrival }
+  /// Whether a trouble rule may match the line, or the line is a relevant warning or error.
   var mayTellOfTrouble: Bool {
-    log.events[index].event.concernsRules || kind.routine.isRelevant && event.level ?? .info >= .warning
+    log.events[index].event.concernsRules || kind.routine.isRelevant && (event.level ?? .info) >= .warning
   }
   /// The line without its framing.
   @_spi(Story) public var text: String { log.events[index].event.text }
@@ -50,10 +48,10 @@ public struct Occurrence: Hashable, Sendable {
   public var isStreaming: Bool { kind == .replicationStreaming }
   /// Whether a WAL receiver ended because its upstream lacks the slot or a timeline history file.
   public var isStreamRefused: Bool {
-    // The upstream logs a missing slot, too, but as an ERROR.
+    // Both servers log `replication slot "pg1" does not exist`: the standby as FATAL, its upstream as ERROR.
     kind == .replicationSlotChanged ? reason == .missing && event.level == .fatal : reason == .noHistory
   }
-  /// From the first of the lines that were folded into it.
+  /// The time from the first of the lines that were folded into this one up to this line.
   var foldedTime: Range<Instant>? {
     folded.map { Instant(milliseconds: at.milliseconds - max(0, $0.milliseconds))..<at }
   }
@@ -91,10 +89,7 @@ final class OccurrenceLog: Sendable {
   let events: [TimedEvent]
   let members: [String?]
 
-  init(_ events: [TimedEvent], members: [String?]) {
-    self.events = events
-    self.members = members
-  }
+  init(_ events: [TimedEvent], members: [String?]) { (self.events, self.members) = (events, members) }
 }
 
 extension [Occurrence] {
@@ -117,7 +112,7 @@ extension Occurrence {
     return reason == .unit || (kind == .runtimeStateChanged && member.map { name.contains($0) } != true)
   }
 
-  /// Whether it is about a unit that is no part of the cluster, or the OOM killer hit such a container.
+  /// Whether the line is about a unit outside the cluster, or about an OOM kill in such a container.
   public var isOfOtherService: Bool {
     guard role == .runtime, member == nil, state == .oom || event.unit != nil, let name = self[.name] else {
       return false
@@ -154,7 +149,7 @@ extension Occurrence {
 
   /// Whether a rewind is needed and cannot run.
   ///
-  /// A line without a leader only says that the agent could not ask whether it is needed; it asks again.
+  /// Patroni's `Exception when working with leader` only says that the check for a rewind failed; Patroni retries it.
   public var isRewindRuledOut: Bool {
     kind == .rewindImpossible && (reason != .unreachable || self[.leader] != nil)
   }

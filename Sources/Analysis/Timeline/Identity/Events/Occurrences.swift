@@ -9,7 +9,7 @@ struct Occurrences: Sendable {
   init(_ events: [TimedEvent], directory: MemberDirectory) {
     let others = NeighbourServer(in: events, directory: directory).lines
     let own = others.isEmpty ? events : events.indices.filter { !others.contains($0) }.map { events[$0] }
-    let events = Self.withConsumersToldApart(Self.withoutBlindHeartbeats(Self.withCaughtErrors(own)))
+    let events = Self.withLogicalConsumersMarked(Self.withoutCachedHeartbeats(Self.withoutCaughtStartFailures(own)))
     let byPlace = events.indices.map { events[$0].event.role.isOnNode ? directory.member(on: events[$0].event) : nil }
     let members = StandbyLines(events, members: byPlace, directory: directory).members
     let log = OccurrenceLog(events, members: members)
@@ -20,12 +20,11 @@ struct Occurrences: Sendable {
       every.add(occurrence)
       if let member = members[index] { ofMember[member, default: OccurrenceIndex()].add(occurrence) }
     }
-    self.every = every
-    self.ofMember = ofMember
+    (self.every, self.ofMember) = (every, ofMember)
   }
 
-  /// The exception that ends an agent at its start does not if it is caught and logged, as in a reload.
-  private static func withCaughtErrors(_ events: [TimedEvent]) -> [TimedEvent] {
+  /// Drops failed starts whose exception the agent caught and logged, as in a reload; the agent keeps running then.
+  private static func withoutCaughtStartFailures(_ events: [TimedEvent]) -> [TimedEvent] {
     let logged = Set(events.of([.faultConfiguration]).filter { $0.level == .error }.map { [$0.source.index, $0.line] })
     guard !logged.isEmpty else { return events }
     return events.filter { line in
@@ -33,8 +32,10 @@ struct Occurrences: Sendable {
     }
   }
 
-  /// An agent whose server rejects connections ends its round with the usual heartbeat, which then proves nothing.
-  private static func withoutBlindHeartbeats(_ events: [TimedEvent]) -> [TimedEvent] {
+  /// Drops heartbeats that repeat a cached role while the server rejects connections, as they prove nothing.
+  ///
+  /// Patroni logs `Failed to determine PostgreSQL state from the connection, falling back to cached role` before them.
+  private static func withoutCachedHeartbeats(_ events: [TimedEvent]) -> [TimedEvent] {
     guard !events.of([.agentServerUnresponsive]).isEmpty else { return events }
     var (rejected, assumed) = (Instant.undated, Instant.undated)
     var member: String?
@@ -46,16 +47,16 @@ struct Occurrences: Sendable {
       case .agentTaskRunning: if event.action == .start { rejected = line.at }
       case .agentServerUnresponsive: if event.reason == .cachedRole { assumed = line.at }
       case .agentHeartbeat:
-        return line.at > assumed + Slack.step || line.at > rejected + PatroniDefaults.lateRound
-          || event[.name] ?? member != member
+        let isCached = line.at <= assumed + Slack.step && line.at <= rejected + PatroniDefaults.lateRound
+        return !isCached || (event[.name] ?? member) != member
       default: break
       }
       return true
     }
   }
 
-  /// A consumer of logical replication misses WAL in the same words as a standby, but it is no member.
-  private static func withConsumersToldApart(_ events: [TimedEvent]) -> [TimedEvent] {
+  /// PostgreSQL reports missing WAL for a logical replication consumer in the same words as for a standby.
+  private static func withLogicalConsumersMarked(_ events: [TimedEvent]) -> [TimedEvent] {
     let missing = events.indices.filter { events[$0].event.kind == .replicationWALMissing }
     guard !missing.isEmpty else { return events }
     func process(_ line: TimedEvent) -> [Int]? { line.event.processID.map { [line.event.source.index, $0] } }
@@ -64,10 +65,8 @@ struct Occurrences: Sendable {
     for index in missing where events[index].event.role == .server {
       let line = events[index]
       let signs = process(line).flatMap { decoding[$0] } ?? []
-      let isDecoding = signs.dropFirst(signs.partitioningIndex { $0.at >= line.at - ServerTime.replicationTimeout })
-        .first.map {
-          $0.at <= line.at + Slack.stamp
-        }
+      let recent = signs.dropFirst(signs.partitioningIndex { $0.at >= line.at - ServerTime.replicationTimeout })
+      let isDecoding = recent.first.map { $0.at <= line.at + Slack.stamp }
       // A standby's WAL receiver ends with FATAL, a subscription's worker with ERROR.
       let isLogical = line.event.statedRole == .upstream ? isDecoding == true : line.event.level == .error
       if isLogical { events[index].event = line.event.meaning(.replicationConsumerLost) }

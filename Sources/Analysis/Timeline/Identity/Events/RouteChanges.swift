@@ -8,7 +8,7 @@ struct RouteChanges {
   /// Whether the checks show which server is primary.
   private var showsPrimary = false
 
-  /// Takes only logs in which no member tells who leads.
+  /// Finds nothing if a member's own lines show who leads.
   init(in events: [TimedEvent]) {
     let checks = events.lazy.filter { !$0.isPlaced }.map(\.event).filter { line in
       guard let backend = line[.backend], let server = line[.server] else { return false }
@@ -25,11 +25,11 @@ struct RouteChanges {
   /// pg_ctl prints no time with `server promoting`, and the line before it may be hours old.
   func removeUndatedPromotions(from events: inout [TimedEvent]) {
     guard showsPrimary else { return }
-    events.removeAll { $0.event.kind == .promotionRequested && $0.event.stamp ?? $0.event.outer == nil }
+    events.removeAll { $0.event.kind == .promotionRequested && $0.event.stamp == nil && $0.event.outer == nil }
   }
 
   private static func lastChange(in checks: [Event]) -> (down: Event, up: Event)? {
-    // A proxy that starts takes all servers for UP, so the primary is the one that has passed, or that is left over.
+    // HAProxy starts with all servers UP, so the primary is the server that passed a check, or the last one left.
     var (primary, lost): (String?, Event?)
     var hasOnlyDenials = true
     var overtaken: (server: String, by: Event)?

@@ -11,7 +11,7 @@ enum TableOrder {
     let timeline: Int
   }
 
-  /// `watch patronictl list` prints far more, and those are in order.
+  /// More tables than this come from `watch patronictl list`, and are already in order.
   private static let mostTables = 32
 
   static func sort(_ events: inout [TimedEvent], _ directory: MemberDirectory) {
@@ -41,7 +41,7 @@ enum TableOrder {
     events = events.indices.flatMap { (moved.contains($0) ? [] : [events[$0]]) + followers[$0, default: []] }
   }
 
-  /// Those with one leader and its timeline; none if they are of several clusters, or a collector has dated them.
+  /// The tables with one leader and its timeline; none if they are of several clusters, or a collector has dated them.
   private static func tables(in events: [TimedEvent], _ directory: MemberDirectory) -> [Table] {
     let kinds: [EventKind] = [.clusterListed, .clusterMemberListed, .clusterMaintenanceListed]
     let rows = events.indices.filter { events[$0].event.role == .operation && kinds.contains(events[$0].event.kind) }

@@ -3,7 +3,7 @@ package import Model
 
 /// The lines that have a place in their source but no time, as HAProxy's and many clients' in a saved Compose log.
 ///
-/// A track needs times, so it gets only those that still hold at the end. The others are kept here, in their order.
+/// A track needs times, so it gets only the lines whose state holds at the end. The others are kept here, in order.
 struct UndatedLines: Sendable {
   /// Source by source; their positions are not comparable with those of dated lines.
   let lines: [Occurrence]
@@ -20,24 +20,24 @@ struct UndatedLines: Sendable {
     }
   }
 
-  /// Dates the last words of a proxy at the end of the log, if nothing bounds them earlier: by then they were true.
+  /// Moves a proxy's final lines to the end of the log, when they were certainly true, unless they are dated earlier.
   ///
-  /// These are its lines without a time that still hold, and the exit of its container in a quiet stream.
-  static func moveLastWords(in events: inout [TimedEvent], to end: Instant) {
+  /// These are the undated lines whose state still holds, and the exit of the proxy's container in a quiet stream.
+  static func moveFinalProxyLines(in events: inout [TimedEvent], to end: Instant) {
     guard events.contains(where: { !$0.isPlaced || $0.event.kind == .runtimeExited }) else { return }
     let ofProxies = events.lazy.filter { $0.event.role == .proxy }
     let lastDated = ofProxies.filter(\.isPlaced).map(\.event.arrival).max() ?? -1
     let lastLine = ofProxies.map(\.event.arrival).max() ?? -1
-    func isLastWord(_ line: TimedEvent) -> Bool {
+    func isFinal(_ line: TimedEvent) -> Bool {
       guard line.at < end else { return false }
       guard line.isPlaced else { return line.event.role == .proxy && line.event.arrival > lastDated }
       let isLastExit = line.event.kind == .runtimeExited && line.event.arrival > lastLine && line.latest >= end
       return isLastExit && line.uncertainty > PatroniDefaults.loopWait
         && ComponentRole(entranceNamed: line.event[.name] ?? "") == .proxy
     }
-    var moved = events.filter(isLastWord)
+    var moved = events.filter(isFinal)
     guard !moved.isEmpty else { return }
-    events.removeAll(where: isLastWord)
+    events.removeAll(where: isFinal)
     for index in moved.indices { (moved[index].at, moved[index].latest) = (end, end) }
     events += moved
   }

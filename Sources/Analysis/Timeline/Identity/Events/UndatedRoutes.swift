@@ -6,7 +6,7 @@ struct UndatedRoutes: Sendable {
   /// The first proxy with such lines.
   private(set) var source: SourceID?
   private(set) var readBackends: Set<String> = []
-  /// The arrivals of the lines that are the state after the last one.
+  /// The arrival numbers of the lines whose state still holds at the end of the proxy's log.
   private(set) var holdingAtEnd: Set<Int> = []
   /// The lines in which a backend for writes lost its last server, and had one again later.
   private(set) var losses: [Event] = []
@@ -35,7 +35,7 @@ struct UndatedRoutes: Sendable {
     // Alerts and stops that a later check has followed are over.
     var holding = lastRun.suffix { !Self.isCheck($0) }.filter { $0.kind.routine == .never }
     for (backend, changes) in backends.sorted(by: { $0.key < $1.key }) {
-      let current = Array(changes.suffix { $0.arrival > starts.last ?? -1 })
+      let current = Array(changes.suffix { $0.arrival > (starts.last ?? -1) })
       if readBackends.contains(backend) {
         holding += Self.lostStandbys(in: current)
       } else if !ProxyHistory.isOfOtherProgram(backend, server: changes.firstNonNil { $0[.server] } ?? "") {
@@ -51,7 +51,7 @@ struct UndatedRoutes: Sendable {
     [.proxyServerUp, .proxyServerDown, .proxyNoServer].contains(line.kind)
   }
 
-  /// A neutral name is a backend for reads if members that never led, or several at once, pass its check.
+  /// The backends for reads; a neutral name counts if members that never led, or several at once, pass its check.
   private static func forReads(_ backends: [String: [Event]], leaders: [String], _ directory: MemberDirectory)
     -> [String]
   {
@@ -62,17 +62,18 @@ struct UndatedRoutes: Sendable {
     }
     // One backend is for writes, and a name may rule out the others.
     let candidates = backends.keys.count { !ProxyHistory.isForReads($0) }
-    let isRouted = backends.contains { !ProxyHistory.isForReads($0) && !dropsLeader($1) }
+    let isLeaderRouted = backends.contains { !ProxyHistory.isForReads($0) && !dropsLeader($1) }
     let hasServer = backends.contains { !ProxyHistory.isForReads($0) && $1.last?.confirmsRole == true }
     return backends.filter { backend, changes in
       if let isForWrites = directory.configuration.backends[backend] { return !isForWrites }
       guard ProxyHistory.lastRole(in: backend) == nil else { return ProxyHistory.isForReads(backend) }
       let ups = changes.filter { $0.kind == .proxyServerUp && $0.reason == .check }
-      // Without a known leader, either may be for writes, and an empty one proves no outage while the other has a server.
+      // Without a known leader, an empty backend proves no outage while another candidate for writes has a server.
       if led.isEmpty { return changes.last?.emptiesBackend == true && hasServer }
-      return candidates > 1
-        && (ups.contains { member($0).map { !led.contains($0) } ?? false } || isRouted && dropsLeader(changes)
-          || ups.last?.fields.integer(.active) ?? 0 > 1)
+      guard candidates > 1 else { return false }
+      let admitsStandby = ups.contains { member($0).map { !led.contains($0) } ?? false }
+      let admitsSeveral = (ups.last?.fields.integer(.active) ?? 0) > 1
+      return admitsStandby || admitsSeveral || isLeaderRouted && dropsLeader(changes)
     }.map(\.key)
   }
 
