@@ -15,7 +15,7 @@ public struct AgentAbsence {
       tracks.serverState(of: member, at: down.at).isWritable, let agent = tracks.agents[member],
       let last = agent.signs.last(upTo: down.at)
     else { return nil }
-    // It may be back before the last of the checks that mark it DOWN.
+    // The agent may have restarted before the last of the failed checks that make HAProxy mark the server DOWN.
     let start = agent.starts.within(Window(from: down.at - ProxyTime.checks, to: down.at + ProxyTime.checks)).first
     let next = start ?? agent.signs.first(after: down.at)
     let end = next?.at ?? log.lastAt

@@ -16,7 +16,7 @@ extension Silences {
       $0.index > last.index && $0[.name]?.isContainer(ofSource: container) == true
     }
     let isHeard = tracks.clients.answeredRuns.contains {
-      $0.last?.source == last.source && $0.last?.index ?? -1 > last.index
+      $0.last?.source == last.source && ($0.last?.index ?? -1) > last.index
     }
     return hasExited || isHeard || takesTurnsToEnd(last) ? nil : last
   }
@@ -27,9 +27,7 @@ extension Silences {
     let silence = Window(from: last.at, to: log.lastAt - tracks.clients.longestPause)
     guard let earlier = tracks.clients.writesSucceeded.last(upTo: last.at - tracks.timing.lateRound),
       let newest = later.last
-    else {
-      return false
-    }
+    else { return false }
     return newest.arrival > earlier.arrival && later.contains { $0.arrival < last.arrival }
       && later.within(silence).allSatisfy { $0.arrival < last.arrival }
   }

@@ -25,7 +25,7 @@ public struct MemberSilence {
   /// Whether the agent was dead, not frozen; nil if no line shows it.
   public let isDead: Bool?
 
-  /// Whether the same server ran on afterwards; a member that was killed in its silence starts anew.
+  /// Whether the same server ran on afterwards; a member that was killed in its silence starts ofNewStart.
   public var hasResumed = false
 
   /// The agent's end if the log shows it, else its last line.
@@ -42,6 +42,7 @@ extension Silences {
   }
 }
 
+/// Finds the silence of one primary's agent, and the evidence on whether the server went on.
 private struct SilenceReader: ReadsTracks {
   let member: String
   let agent: AgentHistory
@@ -68,17 +69,18 @@ private struct SilenceReader: ReadsTracks {
     let ends = occurrences.of(.runtimeExited, member: member, in: window)
     guard ends.allSatisfy(\.isAgentKilled) else { return nil }
 
-    // Once another member leads, a client's write or a replayed commit may be that one's.
+    // After a takeover, a client's write or a replayed commit may be the new leader's.
     let takeover = tracks.leadership.terms.after(window.from).first { $0.member != member }?.from
-    let alone = Window(from: window.from, to: [takeover, window.to].compacted().min())
+    let beforeTakeover = Window(from: window.from, to: [takeover, window.to].compacted().min())
     let unanswered = unansweredRequest(in: Window(from: window.from, to: takeover ?? window.to))
-    let lifeSign = ownLine(in: window, since: ends.first) ?? commit(in: alone, before: takeover)
+    let lifeSign = ownLine(in: window, since: ends.first) ?? commit(in: beforeTakeover, before: takeover)
     let hasOutlived = hasServerOutlived(window)
     let extent: MemberSilence.Extent
-    if lifeSign != nil || isOwnFileHeard(in: window) || isContainerHeard(in: window) || hasOutlived && !ends.isEmpty {
+    let isServerHeard = lifeSign != nil || isOwnFileHeard(in: window) || isContainerHeard(in: window)
+    if isServerHeard || hasOutlived && !ends.isEmpty {
       extent = .agentOnly
     } else if hasOutlived || unanswered != nil {
-      extent = areClientsServed(in: alone) ? .agentOnly : showsFreeze(in: window) ? .wholeMember : .unknown
+      extent = areClientsServed(in: beforeTakeover) ? .agentOnly : showsFreeze(in: window) ? .wholeMember : .unknown
     } else {
       return nil
     }
@@ -120,18 +122,19 @@ private struct SilenceReader: ReadsTracks {
   /// Whether the server was still running after the silence: then the agent first demotes or stops it.
   private func hasServerOutlived(_ silence: Window) -> Bool {
     guard let end = silence.to else { return false }
-    let living: [EventKind] = [.leaderDemoting, .leaderDemoted, .serverShutdownRequested, .agentSlow]
-    let anew: [EventKind] = [
+    let ofRunningServer: [EventKind] = [.leaderDemoting, .leaderDemoted, .serverShutdownRequested, .agentSlow]
+    let ofNewStart: [EventKind] = [
       .agentStarted, .serverStarting, .serverWasInterrupted, .serverCrashRecovery, .serverStartRequested,
       .rewindStarted, .timelineLocal, .agentServerDown,
     ]
     let after = Window(from: end, to: end + tracks.timing.ttl)
-    return occurrences.of(living + anew, member: member, in: after).first.map { living.contains($0.kind) } ?? false
+    let next = occurrences.of(ofRunningServer + ofNewStart, member: member, in: after).first
+    return next.map { ofRunningServer.contains($0.kind) } ?? false
   }
 
   // MARK: - Signs of life
 
-  /// Until its next round was due, the whole member may have been well.
+  /// When the agent's next round was due; until then, the whole member may have been healthy.
   private func due(in silence: Window) -> Instant { silence.from + agent.pace.round + Slack.step }
 
   /// A line that the server printed when the agent should have logged something, or was dead.
@@ -179,13 +182,10 @@ private struct SilenceReader: ReadsTracks {
 
   // MARK: - Signs of a freeze
 
-  /// A proxy lets clients write for some seconds after Patroni has frozen, so they must have stopped within its round.
+  /// Whether the host was paused or clients stopped within one round; with only Patroni frozen, they write for longer.
   private func showsFreeze(in silence: Window) -> Bool {
-    if occurrences.of(.faultOther, member: member, in: silence.widened(bySeconds: Slack.report))
-      .contains(where: { $0.reason == .machinePaused })
-    {
-      return true
-    }
+    let faults = occurrences.of(.faultOther, member: member, in: silence.widened(bySeconds: Slack.report))
+    if faults.contains(where: { $0.reason == .machinePaused }) { return true }
     let round = Window(from: silence.from - Slack.client, to: silence.from + agent.pace.round)
     let clients = tracks.clients
     let stops = clients.outages.of(.write, overlapping: round) + clients.hesitations.of(.write, overlapping: round)

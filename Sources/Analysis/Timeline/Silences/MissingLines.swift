@@ -1,6 +1,6 @@
 package import Model
 
-/// Whether the source that would have told of something covers its time.
+/// Whether the logs cover the time in which an event would have been logged.
 extension Silences {
   /// Whether the member's own log would show a start, a promotion or a stop of its server in a time.
   package func covers(_ member: String, during window: Window) -> Bool {
@@ -15,9 +15,9 @@ extension Silences {
     }
     if hidesChange == true { return false }
     guard let silence = silence(of: member), agent.track.last == .running else { return true }
-    // A standby that others have seen to be lost has nothing more to tell, but a primary may run on unheard.
+    // A standby whose loss is confirmed has nothing more to log, but a primary may keep running after its log ends.
     let isLostStandby = silence.meaning == .witnessed && tracks.leadership.leader(at: silence.last.at) != member
-    return isLostStandby || silence.last.at + agent.pace.overdue >= window.to ?? log.lastAt
+    return isLostStandby || silence.last.at + agent.pace.overdue >= (window.to ?? log.lastAt)
   }
 
   /// Where Patroni's heartbeats were filtered out, only another line about a role shows that those lines were kept.
@@ -27,7 +27,7 @@ extension Silences {
       || log.occurrences.contains(roles, member: nil, in: nil)
   }
 
-  /// Whether somebody chose which lines to keep, and not even the heartbeats show throughout who led.
+  /// Whether the lines were selected, and not even the heartbeats show throughout which member led.
   package var mayLackAnyLine: Bool {
     let hasAllRounds =
       tracks.coverage.routine.withoutRounds.isEmpty && tracks.agents.values.contains(where: \.logsRounds)
@@ -45,7 +45,7 @@ extension Silences {
     if member.probedAt != nil { return "the logs of \(tracks.agentName) and PostgreSQL on \(member.name) are missing" }
     // A file that was copied early and that of a frozen standby end alike.
     guard member.part == .follower, agent.logsRounds, agent.pace.isObserved, let silence = silence(of: member.name),
-      silence.meaning == .cut, !LossWitnesses(of: member.name, after: silence.last, in: self).haveSeenItSince
+      silence.meaning == .cut, !LossWitnesses(of: member.name, after: silence.last, in: self).showAgentAlive
     else { return nil }
     return "the log of \(member.name) ends at \(silence.last.at.timeOfDay)"
   }
@@ -60,10 +60,8 @@ extension Silences {
     guard let source = tracks.agents[member]?.signs.first?.source ?? log.directory.source(of: member),
       tracks.agents[member]?.logsRounds == true || tracks.coverage.isApart(source)
     else { return nil }
-    return tracks.coverage.lateStart(
-      of: source,
-      by: max(tracks.timing.pace(of: member).overdue, PatroniDefaults.lateRound)
-    )
+    let margin = max(tracks.timing.pace(of: member).overdue, PatroniDefaults.lateRound)
+    return tracks.coverage.lateStart(of: source, by: margin)
   }
 
   /// What the log of a member or a client lacks; a late beginning matters only after one of the `incidents`, or a proxy's change.
@@ -72,9 +70,8 @@ extension Silences {
       start.map { start in incidents.contains { $0.from + Slack.stamp < start } } ?? false
     }
     guard let member = log.directory.member(ofSource: source) else {
-      guard source == (tracks.clients.writesSucceeded.first ?? tracks.clients.writesFailed.first)?.source else {
-        return nil
-      }
+      let firstWrite = tracks.clients.writesSucceeded.first ?? tracks.clients.writesFailed.first
+      guard source == firstWrite?.source else { return nil }
       if tracks.clients.isThinned || tracks.coverage.routine.isSearchResult { return .routine }
       return hidesIncident(tracks.coverage.lateStart(of: source)) ? .beginning : nil
     }
@@ -82,7 +79,8 @@ extension Silences {
     if tracks.coverage.routine.isSearchResult { return .routine }
     let start = lateStart(of: member)
     let check = start.flatMap { tracks.proxies.transitions.last(upTo: $0 - tracks.timing.lateRound) }
-    if hidesIncident(start) || check.map({ tracks.startup?.contains($0.at) != true }) == true { return .beginning }
+    let hidesProxyChange = check.map { tracks.startup?.contains($0.at) != true } == true
+    if hidesIncident(start) || hidesProxyChange { return .beginning }
     let endsInIncident =
       tracks.coverage.isApart(source)
       && tracks.coverage.earlyEnd(of: source).map { end in incidents.contains { $0.contains(end) } } == true
@@ -94,7 +92,7 @@ extension Silences {
     return tracks.coverage.routine.withoutRounds.contains(member) && hasPause ? .routine : nil
   }
 
-  /// A standby complains at each attempt, so it may have succeeded if its complaints stop in a log with lines missing.
+  /// Whether a standby may be streaming again: it logs every failed attempt, and its errors stop in an incomplete log.
   package func mayStreamUnseen(_ member: String, since complaint: Instant) -> Bool {
     if mayHaveEndedUnseen(since: complaint) { return true }
     guard tracks.coverage.routine.withoutRounds.contains(member),

@@ -5,11 +5,11 @@ package struct Silence {
   package enum Meaning {
     /// The lines are missing: the member is known to have lived on, its file has ended, or it logs no rounds.
     case cut
-    /// The leader or a client fell silent with it, and nobody complains: probably the end of a copy.
+    /// The leader or a client fell silent at the same time, and no program reports a loss: probably the end of a copy.
     case shared
     /// Nothing tells whether the member has ended, or only its log.
     case unexplained
-    /// A second witness misses it.
+    /// Another source confirms the loss of the member.
     case witnessed
   }
 
@@ -29,16 +29,16 @@ extension Silences {
     let isShared = agent.logsRounds && endsWithOthers(member, at: last.at)
     let meaning: Silence.Meaning =
       if tracks.coverage.routine.isSearchResult {
-        witnesses.isMissedUntilEnd ? .witnessed : .cut
+        witnesses.isStillUnreachable ? .witnessed : .cut
       } else if !agent.logsRounds {
-        witnesses.isMissedByName ? .witnessed : .cut
-      } else if witnesses.haveSeenItSince {
+        witnesses.isReportedUnreachable ? .witnessed : .cut
+      } else if witnesses.showAgentAlive {
         .cut
-      } else if isShared, !witnesses.isMissedByName, tracks.leads(member, after: last.at + Slack.report) {
+      } else if isShared, !witnesses.isReportedUnreachable, tracks.leads(member, after: last.at + Slack.report) {
         .shared
-      } else if witnesses.isMissedByName || witnesses.hasSymptomsOfLoss {
+      } else if witnesses.isReportedUnreachable || witnesses.hasSymptomsOfLoss {
         .witnessed
-      } else if tracks.coverage.silence(after: last) <= Slack.stamp, !witnesses.mayHoldLockInVain {
+      } else if tracks.coverage.silence(after: last) <= Slack.stamp, !witnesses.mayBeLostWithLockUnexpired {
         .cut
       } else {
         isShared ? .shared : .unexplained
@@ -49,7 +49,7 @@ extension Silences {
   /// Whether the member's agent has stopped logging, and not only as far as the lines were saved.
   package func hasFallenSilent(_ member: String) -> Bool { silence(of: member).map { $0.meaning != .cut } ?? false }
 
-  /// Whether agent and server have long been silent, and a second witness misses them.
+  /// Whether agent and server have long been silent, and another source confirms the loss.
   func isLost(_ member: String) -> Bool { isLongUnseen(member) && silence(of: member)?.meaning == .witnessed }
 
   /// Whether the last sign of a member with regular lines is too old to tell of the end of the log.
@@ -58,12 +58,12 @@ extension Silences {
       return false
     }
     let last = max(seen, log.occurrences.last(.clusterMemberListed, member: member)?.at ?? seen)
-    // Others that still read its name as the leader's after a lock's lifetime know more than its own log.
-    let isRead = tracks.lastRenewal(by: member, upTo: log.lastAt) == last
-    return log.lastAt.seconds(since: last) > pace.absence + (isRead ? tracks.timing.ttl : 0)
+    // A renewal that is inferred from other members' lines is dated one `ttl` before those lines, so allow for that.
+    let isLastSignRenewal = tracks.lastRenewal(by: member, upTo: log.lastAt) == last
+    return log.lastAt.seconds(since: last) > pace.absence + (isLastSignRenewal ? tracks.timing.ttl : 0)
   }
 
-  /// Where the log of a member that nobody misses was cut off; nil if it was not.
+  /// Where the log of a member that was not lost is cut off; nil if the log is complete.
   package func earlyEnd(of member: String) -> Instant? {
     guard let silence = silence(of: member), [.cut, .shared].contains(silence.meaning),
       tracks.agents[member]?.track.last == .running,
@@ -75,12 +75,12 @@ extension Silences {
   private func isOverdue(_ member: String, _ agent: AgentHistory, after last: Occurrence) -> Bool {
     let seconds = log.lastAt.seconds(since: last.at)
     guard last.component.name == ClusterManager.patroni.component else { return false }
-    // Patroni reads who holds the lock at the beginning of a round, and tells the result within retry_timeout.
+    // Patroni logs `Lock owner: pg1; I am pg2` at the start of a round, and the result within `retry_timeout`.
     if seconds > (last.kind == .agentLockOwner ? tracks.timing.retryTimeout : agent.pace.expiry) { return true }
     // Lines without an event are signs of life, too, unless they may be those of a pooler in the same container.
     let heard = tracks.poolers.sharedSources.contains(last.source) ? nil : tracks.coverage.times(of: last.source).last
-    return log.lastAt > (heard ?? last.at) + agent.pace.overdue || hasMissedEndOfStream(member)
-      || seconds > agent.pace.round + Slack.burst && isDroppedFromReads(member, after: last)
+    if log.lastAt > (heard ?? last.at) + agent.pace.overdue || hasMissedEndOfStream(member) { return true }
+    return seconds > agent.pace.round + Slack.burst && isDroppedFromReads(member, after: last)
   }
 
   /// Whether a standby that had passed a proxy's checks has ceased to answer them.
@@ -92,21 +92,18 @@ extension Silences {
       && ![.maintenance, .drain].contains(check.by.reason)
   }
 
-  /// Whether its primary lost a stream after its last line, which a standby that lives would have logged at once.
+  /// Whether the primary lost a stream after the standby's last line; a running standby would have logged that at once.
   private func hasMissedEndOfStream(_ member: String) -> Bool {
     guard let leader = tracks.leadership.terms.last?.member, leader != member,
       tracks.servers[member]?.hasServerLog == true,
       let last = log.occurrences.last(of: member, where: \.isWrittenByMember),
-      let loss = log.occurrences.first(
-        .replicationSenderStopped,
-        member: leader,
-        in: Window(from: last.at + Slack.tick, to: nil)
-      )
+      case let later = Window(from: last.at + Slack.tick, to: nil),
+      let loss = log.occurrences.first(.replicationSenderStopped, member: leader, in: later)
     else { return false }
     return isAbout(loss, member) && tracks.coverage.end(of: last) > loss.at + Slack.step
   }
 
-  /// Whether a client or the leader, whose real end others would notice, has fallen silent, too.
+  /// Whether a client or the leader fell silent at the same time, which suggests that the logs were copied then.
   private func endsWithOthers(_ member: String, at end: Instant) -> Bool {
     let round = Window(from: end, to: end).widened(bySeconds: tracks.timing.pace(of: member).overdue)
     func hasStopped(_ line: Occurrence?) -> Bool {
