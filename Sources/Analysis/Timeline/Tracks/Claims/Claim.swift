@@ -1,16 +1,16 @@
 /// What one line says about a subject, whatever other lines say.
 struct Claim<State: Hashable & Sendable> {
-  /// The state from this line on; nil if the line only bears others out.
+  /// The state from this line on; nil if the line only confirms other states.
   var state: State?
   /// Whether the line reports the change itself, so that the state before it lasted until here.
   var isChange = false
-  /// The only states that it replaces, where nil is the unknown one; without a list, all.
+  /// The states that the claim may replace, where a nil element is the unknown state; without a list, all states.
   var overrules: [State?]?
-  /// Further states that the line shows to go on.
+  /// Further states that the line confirms.
   var bearsOut: [State] = []
-  /// Whether it only prolongs evidence that has not expired.
+  /// Whether the line only prolongs evidence that has not expired.
   var onlyProlongs = false
-  /// By how many seconds the line may come later than what it tells.
+  /// By how many seconds the line may be logged after the fact that it reports.
   var lag = 0.0
   /// A state that follows this line; if it is later found without a line about its beginning, it began here.
   var announces: State?

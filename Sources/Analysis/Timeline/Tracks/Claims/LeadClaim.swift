@@ -6,9 +6,9 @@ import Model
 enum LeadClaim {
   // The member's own agent, the best witness
   case takes, founds, holds, leaves
-  /// It had led before this line.
+  /// The member had led before this line.
   case held
-  // Other witnesses, which count where that agent is not heard
+  // Other witnesses, which count where that agent's log is missing
   case isNamed, isPromoted, isListed, isAnnounced, passesCheck, failsCheck
 
   static let kinds: [EventKind] =
@@ -49,8 +49,8 @@ enum LeadClaim {
 extension Occurrence {
   /// Whether patronictl reports that a switchover or a failover has made the line's member the leader.
   var announcesLeader: Bool {
-    kind == .operatorAnswered && [.switchover, .failover].contains(action) && self[.member] != nil
-      && self[.error] == nil
+    guard kind == .operatorAnswered, [.switchover, .failover].contains(action) else { return false }
+    return self[.member] != nil && self[.error] == nil
   }
 
   var isLeadersBeat: Bool { kind == .agentHeartbeat && (statedRole == .leader || statedRole == .standbyLeader) }

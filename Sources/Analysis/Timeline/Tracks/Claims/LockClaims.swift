@@ -1,5 +1,6 @@
 import Model
 
+/// Who holds the leader lock in the DCS.
 public enum LockState: Hashable, Sendable {
   case free
   case held(by: String)
@@ -10,8 +11,8 @@ extension Claim<LockState> {
     .agentHeartbeat, .agentLockOwner, .leaderAcquired, .leaderRenewed, .bootstrapSucceeded, .candidateRefused,
   ]
 
-  /// A member reports what it read before it asked the others, each with a timeout of two seconds.
-  private static let reading = PatroniDefaults.peerTimeout
+  /// Patroni logs what it read in the lock only after it has asked the other members, with a timeout of two seconds.
+  private static let readingLag = PatroniDefaults.peerTimeout
 
   fileprivate static func of(_ line: Occurrence, _ directory: MemberDirectory) -> Self? {
     let own = LockState.held(by: line.member ?? Unnamed.successor)
@@ -21,17 +22,14 @@ extension Claim<LockState> {
     case .agentHeartbeat: [.leader, .standbyLeader].contains(line.statedRole) ? found(own) : named
     case .agentLockOwner: named ?? found(.free)
     // Members compare themselves and race only while nobody holds the lock.
-    default: [.lostRace, .notHealthiest].contains(line.reason) ? found(.free, lag: reading) : nil
+    default: [.lostRace, .notHealthiest].contains(line.reason) ? found(.free, lag: readingLag) : nil
     }
   }
 }
 
 extension Track<LockState> {
   init(lockIn occurrences: Occurrences, directory: MemberDirectory, timing: Timing) {
-    self.init(
-      occurrences.of(Claim<LockState>.kinds),
-      lifetime: { _ in .bridges(timing.ttl) },
-      claim: { .of($0, directory) }
-    )
+    let lines = occurrences.of(Claim<LockState>.kinds)
+    self.init(lines, lifetime: { _ in .bridges(timing.ttl) }, claim: { .of($0, directory) })
   }
 }

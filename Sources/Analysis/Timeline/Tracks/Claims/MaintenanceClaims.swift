@@ -17,7 +17,7 @@ extension Track<Bool> {
     case .agentPauseChanged: line.state == .paused
     case .clusterMaintenanceListed: true
     case .operatorCommand, .operatorAnswered:
-      line.state == .failed ? nil : line.action == .pause ? true : line.action == .resume ? false : nil
+      line.state != .failed && [.pause, .resume].contains(line.action) ? line.action == .pause : nil
     case .agentHeartbeat: line[.paused] != nil
     default: line[.paused] == nil ? nil : true
     }

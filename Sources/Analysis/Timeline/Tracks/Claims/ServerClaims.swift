@@ -21,12 +21,12 @@ public enum ServerState: CaseIterable, Hashable, Sendable {
 }
 
 extension Claim<ServerState> {
-  /// A process that stops may log its last words after its end, and Patroni reports what it saw when its round began.
-  private static let lastWords = Slack.report
+  /// A stopping process may log after its reported end, and Patroni reports what it saw when its round began.
+  private static let reportLag = Slack.report
   /// Lines in different files, or with whole seconds, may swap their places within this time.
-  private static let disorder = Slack.stamp
+  private static let orderLag = Slack.stamp
 
-  private static let starting = found(.starting, lag: disorder)
+  private static let starting = found(.starting, lag: orderLag)
   private static let serving: [ServerState?] = [.primary, .recovery, .unknown, nil]
   private static let alive: [ServerState] = [.primary, .recovery, .promoting, .starting, .stopping, .resetting]
 
@@ -37,11 +37,11 @@ extension Claim<ServerState> {
   /// The server's own log is the better witness; without it, what the agent does stands in.
   static func of(_ line: Occurrence, hasServerLog: Bool) -> Self? {
     (hasServerLog ? nil : byAgentAlone(line)) ?? byServer(line) ?? byAgent(line) ?? byRuntime(line)
-      ?? (hasServerLog && line.event.isRecord ? byLife(of: line.role) : nil)
+      ?? (hasServerLog && line.event.isRecord ? byActivity(of: line.role) : nil)
   }
 
-  /// While the agent's lines go on without a break, those of a change of its server would be there, too.
-  private static func byLife(of role: ComponentRole) -> Self? {
+  /// A server's line confirms that it runs; an agent's line prolongs that, as a change would have been logged too.
+  private static func byActivity(of role: ComponentRole) -> Self? {
     role == .server || role == .agent ? Claim(bearsOut: alive, onlyProlongs: role == .agent) : nil
   }
 
@@ -63,7 +63,7 @@ extension Claim<ServerState> {
     case .replicationStreaming: found(.recovery, over: [.down])
     case .timelineDiverged where line.event.cannotFollow: found(.recovery, over: [.primary])
     case .replicationBroken, .replicationConnectFailed:
-      line.role == .server ? found(.recovery, over: [.down], lag: lastWords) : nil
+      line.role == .server ? found(.recovery, over: [.down], lag: reportLag) : nil
     default: nil
     }
   }
@@ -77,7 +77,7 @@ extension Claim<ServerState> {
     case .serverStartRequested, .rewindStarted:
       found(.down, over: line.reason == .crash ? [.primary, .unknown, nil] : [.primary])
     case .serverProbed where [.rejecting, .noResponse].contains(line.state):
-      found(.starting, or: [.stopping], lag: disorder)
+      found(.starting, or: [.stopping], lag: orderLag)
     case .agentTaskRunning where [.start, .restart].contains(line.action): found(.starting, over: [.down])
     // Patroni has just asked its server, so this outranks an older line of that server.
     case .dcsFailsafe: found(.primary, over: [.recovery, .unknown, nil])
@@ -89,8 +89,8 @@ extension Claim<ServerState> {
   private static func byHeartbeat(_ line: Occurrence) -> Self? {
     switch line.statedRole {
     // Patroni calls a member the leader however long its promotion takes.
-    case .leader: found(.primary, over: all(but: .recovery), or: [.promoting], lag: disorder)
-    case .replica: found(.recovery, over: [.primary, .down, .unknown, nil], lag: lastWords)
+    case .leader: found(.primary, over: all(but: .recovery), or: [.promoting], lag: orderLag)
+    case .replica: found(.recovery, over: [.primary, .down, .unknown, nil], lag: reportLag)
     case .standbyLeader: found(.recovery, over: [.unknown, nil])
     // In a paused cluster, the agent reports that its server runs, but not its role.
     case .leaderless: found(.unknown, over: [.down, .starting], or: [.recovery])
@@ -105,7 +105,7 @@ extension Claim<ServerState> {
     case .dcsFailsafe, .leaderKept: found(.primary, over: [.recovery, .unknown, nil])
     case .agentTaskRunning where [.start, .restart].contains(line.action): starting
     case .leaderRenewed where line.shows(.taskStarts) || line.shows(.taskRestarts):
-      found(.starting, over: [.primary], lag: disorder)
+      found(.starting, over: [.primary], lag: orderLag)
     case .leaderRenewed where line.shows(.taskDemotes): found(.stopping, over: [.primary])
     case .leaderAcquired where line.statedRole == .standbyLeader: found(.recovery)
     case .leaderAcquired where line.reason == .alreadyPrimary: found(.primary)

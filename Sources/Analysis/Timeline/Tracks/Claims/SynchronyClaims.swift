@@ -2,13 +2,13 @@ import Model
 
 /// What a primary's commits wait for.
 public enum SynchronyState: String, Sendable {
-  /// They wait for nothing that is missing.
+  /// No synchronous standby is missing.
   case served
-  /// They wait, as strict mode has too few standbys.
+  /// Commits wait, because strict mode has too few standbys.
   case waiting
   /// A standby has joined since, which may still be too few.
   case joined
-  /// They do not wait, but there is no synchronous standby that could take over.
+  /// Commits do not wait, but there is no synchronous standby that could take over.
   case dropped
   case off
 }
