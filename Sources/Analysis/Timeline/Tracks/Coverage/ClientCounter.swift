@@ -1,11 +1,11 @@
 import Algorithms
 import Model
 
-/// The numbers of a client's rows, which go on where its lines were left out, and stand still where it hung.
+/// Detects omitted client lines from row numbers, which keep growing over omitted lines but not while a client hangs.
 struct ClientCounter {
   /// By how much the number grows from one line to the next, as others may write to the same table.
   private var step = 1.0
-  /// Whether it has gone on through a pause without failures, so that lines are known to be missing.
+  /// Whether the number grew during a pause without failures, so that lines are known to be missing.
   private var isThinned = false
 
   /// After a crash or a promotion, a sequence skips up to so many values that PostgreSQL had logged ahead.

@@ -20,6 +20,7 @@ struct Hearing {
     return silences(ofAtLeast: seconds, between: [before] + times[first..<end] + [after])
   }
 
+  /// Whether there are at least three lines in a period.
   func isBusy(in period: LogCoverage.Period) -> Bool {
     times.partitioningIndex { $0 > period.upperBound } - times.partitioningIndex { $0 >= period.lowerBound } >= 3
       || isThinned(period)

@@ -25,9 +25,9 @@ public struct LogCoverage: Sendable {
   private let sourcesByInput: [Int: [Int]]
   private let whole: Period
   let routine: RoutineLines
-  /// Where no source speaks although they did beside it, as between two excerpts that were joined.
+  /// Long silences of all sources after a time with lines, as between two excerpts that were joined.
   public let gaps: [Period]
-  /// Shorter times, too, that were cut out of all sources: a round of Patroni was due, and nothing stood still.
+  /// Periods, also short ones, that were cut out of all sources: a round of Patroni was due, and no stall explains it.
   let cuts: [Period]
   private let possibleCuts: [Period]
 
@@ -53,8 +53,8 @@ public struct LogCoverage: Sendable {
       all.isBusy(in: silence.lowerBound - silence.seconds...silence.lowerBound)
     }
     let long = all.silences(ofAtLeast: max(Horizon.task, timing.round + Slack.client))
-    let byMeaning = Dictionary(grouping: long) { routine.meaning(of: $0, hearings: bySource) }
-    (cuts, possibleCuts) = (byMeaning[.cut] ?? [], byMeaning[.possibleCut] ?? [])
+    let byInterruption = Dictionary(grouping: long) { routine.interruption(during: $0, hearings: bySource) }
+    (cuts, possibleCuts) = (byInterruption[.cut] ?? [], byInterruption[.possibleCut] ?? [])
   }
 
   func hasCut(in window: Window) -> Bool { Self.has(cuts, in: window) }
@@ -83,7 +83,7 @@ public struct LogCoverage: Sendable {
     return long.filter { $0.seconds > usual * 5 }
   }
 
-  /// The first time of a source that begins so many seconds after the log; nil if it does not.
+  /// The time of a source's first line, if that is more than `seconds` after the beginning of the log.
   func lateStart(of source: SourceID, by seconds: Double = longestPause) -> Instant? {
     times(of: source).first.flatMap { $0 > whole.lowerBound + seconds ? $0 : nil }
   }
@@ -129,7 +129,7 @@ public struct LogCoverage: Sendable {
     return longest.flatMap { $0.seconds * 2 >= pause.seconds ? $0 : nil }
   }
 
-  /// The same, if it is too long for a client that merely waits for its timeout.
+  /// The unwitnessed part of a pause, if it is too long for a client that merely waits for its timeout.
   func gap(in pause: Period) -> Period? {
     guard pause.seconds >= Self.shortestGap else { return nil }
     return unwitnessed(in: pause).flatMap { $0.seconds >= Self.shortestGap ? $0 : nil }

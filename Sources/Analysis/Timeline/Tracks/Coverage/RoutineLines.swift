@@ -1,20 +1,20 @@
 import Algorithms
 import Model
 
-/// Whether the lines are there that programs write while all is well; without them a pause tells nothing.
+/// Whether the log has the lines that programs write in normal operation; without them, a pause proves nothing.
 struct RoutineLines: Sendable {
   /// The members whose heartbeats a filter, `log.level` or `log.deduplicate_heartbeat_logs` has left out.
   let withoutRounds: Set<String>
   /// For each member, the times in which its heartbeats are missing although it ran.
   let holes: [String: [Window]]
-  /// Whether somebody has searched the log for trouble, so that it shows no start and no recovery.
+  /// Whether the log is the output of a search for trouble, so that it shows no start and no recovery.
   let isSearchResult: Bool
   /// Whether a search or a person has selected the lines, so that a missing one proves nothing.
   let isSelection: Bool
   private let occurrences: Occurrences
   /// The members that log a heartbeat at a steady pace.
   private let steady: [Rounds]
-  /// The long pauses of each member that also keeps a pace at times, which neither a log level nor deduplication leaves.
+  /// The long pauses of members that otherwise keep a pace; neither a log level nor deduplication causes those.
   private let breaksInPace: [[Window]]
 
   private static let kinds: [EventKind] = [
@@ -25,30 +25,29 @@ struct RoutineLines: Sendable {
   init(_ occurrences: Occurrences, whole: LogCoverage.Period) {
     let all = occurrences.members.compactMap { Rounds(of: $0, in: occurrences) }
     let (kept, skipped) = (all.reduce(0) { $0 + $1.kept }, all.reduce(0) { $0 + $1.skipped.count })
-    // If nobody keeps a pace, it is not the members that have all stopped, but their heartbeats.
+    // If no member keeps a pace, heartbeats that end early were left out, and the members have not all stopped.
     let haveEnded = occurrences.last(.agentHeartbeat).map { beat in
       kept == 0 && whole.upperBound > beat.at + PatroniDefaults.loopWait + PatroniDefaults.lateRound
         && all.contains { $0.signs.last == beat }
     }
-    let areAllThinned = haveEnded ?? true || skipped > 0 && skipped >= kept
+    let areAllThinned = (haveEnded ?? true) || (skipped > 0 && skipped >= kept)
     holes = Dictionary(uniqueKeysWithValues: all.map { ($0.member, $0.skipped) })
     let isLong = whole.seconds > Horizon.series
-    // Whoever picks lines by hand leaves out what does not matter, while a filter or a cut takes no such care.
+    // Lines picked by hand omit only what does not matter, whereas a filter or a cut may omit anything.
     let mayBePicked = Self.mayBePicked(occurrences)
     isSelection = isLong && SearchSigns(occurrences: occurrences, end: whole.upperBound).arePresent
     let isFiltered = isSelection && !mayBePicked
-    isSearchResult = isFiltered || isLong && !occurrences.contains(Self.kinds, member: nil, in: nil)
-    withoutRounds = Set(
-      all.filter { isFiltered || areAllThinned || !$0.isVerbose || $0.skipped.count > $0.kept + 1 }.map(\.member)
-    )
+    isSearchResult = isFiltered || (isLong && !occurrences.contains(Self.kinds, member: nil, in: nil))
+    let thinned = isFiltered || areAllThinned ? all : all.filter { !$0.isVerbose || $0.skipped.count > $0.kept + 1 }
+    withoutRounds = Set(thinned.map(\.member))
     self.occurrences = occurrences
-    let isExcerpt = mayBePicked && kept < Self.mostPickedRounds
+    let isExcerpt = mayBePicked && kept < Self.pickedRoundsLimit
     steady = areAllThinned || isFiltered || isExcerpt ? [] : all.filter { $0.kept > 0 }
     breaksInPace = isExcerpt ? [] : all.filter { $0.kept > 0 }.map(\.skipped)
   }
 
   /// Why all sources are silent in a time; nil if no Patroni would have logged in it.
-  func meaning(of silence: LogCoverage.Period, hearings: [Hearing]) -> LogCoverage.Interruption? {
+  func interruption(during silence: LogCoverage.Period, hearings: [Hearing]) -> LogCoverage.Interruption? {
     if steady.isEmpty {
       // In a short log, cuts can leave fewer regular rounds than pauses, as a filter does.
       let middle = silence.lowerBound + silence.seconds / 2
@@ -63,7 +62,7 @@ struct RoutineLines: Sendable {
     let meanings = steady.compactMap { rounds -> LogCoverage.Interruption? in
       guard let next = rounds.signs.first(after: silence.upperBound - Slack.stamp) else { return nil }
       if rounds.isStart(next) {
-        // A start explains no silence that the member's log has ended long before.
+        // A start of Patroni does not explain a silence if the same source resumed long before that start.
         let firstRound = silence.upperBound...silence.upperBound + PatroniDefaults.loopWait
         let isHeardAtOnce = hearings[next.source]?.isBusy(in: firstRound) == true
         return isHeardAtOnce && next.at > firstRound.upperBound + PatroniDefaults.ttl ? .cut : nil
@@ -77,31 +76,31 @@ struct RoutineLines: Sendable {
     return meanings.contains(.cut) ? .cut : meanings.first
   }
 
-  private static let mostPickedRounds = 50
+  private static let pickedRoundsLimit = 50
 
-  /// Nobody picks so many lines by hand: of the members, or of all programs of the cluster.
+  /// Whether the log is short enough to have been picked by hand: at most 40 lines of members, and 80 of the cluster.
   private static func mayBePicked(_ occurrences: Occurrences) -> Bool {
     let lines = occurrences.all.lazy.filter { $0.role != .client && $0.kind != .agentHeartbeat }
     return lines.filter(\.isWrittenByMember).dropFirst(40).isEmpty && lines.dropFirst(80).isEmpty
   }
 }
 
-/// What follows the heartbeats of one Patroni.
+/// How regularly one Patroni logs its heartbeats.
 private struct Rounds {
   let member: String
-  /// Whether it logs more than warnings.
+  /// Whether Patroni logs more than warnings.
   let isVerbose: Bool
-  /// All its lines.
+  /// All lines of this Patroni.
   let signs: [Occurrence]
   /// How often a third heartbeat followed two at the same pace; a second one also follows any other message.
   private(set) var kept = 0
-  /// The long pauses after which it went on as if there had been none.
+  /// The long pauses after which Patroni continued without a sign of a stall or a restart.
   private(set) var skipped: [Window] = []
 
   /// After this time without a round, Patroni has lost its keys in the DCS, in seconds.
   private static let longPause = PatroniDefaults.ttl + PatroniDefaults.loopWait
   /// What Patroni logs when it has stood still or starts again.
-  private static let returns: [EventKind] = [
+  private static let resumptionKinds: [EventKind] = [
     .agentSlow, .agentStarted, .agentServerDown, .serverStartRequested, .dcsReconnected, .dcsUnreachable, .dcsLeaseLost,
     .leaderRenewFailed, .leaderDemoting, .leaderDemoted, .leaderLost, .serverCrashRecovery, .rewindStarted,
   ]
@@ -109,7 +108,7 @@ private struct Rounds {
   /// Nil if the member has no line of Patroni.
   init?(of member: String, in occurrences: Occurrences) {
     signs = occurrences.list(ofMember: member).filter { $0.role == .agent }
-    guard signs.last?.isPatronis == true else { return nil }
+    guard signs.last?.isFromPatroni == true else { return nil }
     self.member = member
     isVerbose = signs.contains(where: \.isVerbose)
     var pace: Double?
@@ -123,8 +122,9 @@ private struct Rounds {
         kept += min(run.count, .init(Int32.max))
       } else if pause <= Self.longPause {
         if let before, let pace, abs(pace - before) < Slack.stamp { kept += 1 }
-      } else if !occurrences.contains(Self.returns, member: member, in: Window(from: next.at, to: next.at + Slack.peer))
-      {
+      } else {
+        let resumption = Window(from: next.at, to: next.at + Slack.peer)
+        if occurrences.contains(Self.resumptionKinds, member: member, in: resumption) { continue }
         skipped.append(Window(from: beat.at, to: next.at))
       }
     }

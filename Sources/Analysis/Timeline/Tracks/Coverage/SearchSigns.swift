@@ -1,9 +1,9 @@
 import Algorithms
 import Model
 
-/// Tells the result of a search from a whole log: a search separates messages that are always written together.
+/// Recognizes the output of a search such as `grep`, which separates messages that are always written together.
 struct SearchSigns {
-  /// A message, and those of which one is always beside it.
+  /// A kind of message, and the kinds of which at least one always accompanies it.
   private typealias Companions = (kind: EventKind, needs: [EventKind])
 
   let occurrences: Occurrences
@@ -36,9 +36,9 @@ struct SearchSigns {
 
   /// Whether messages lack their companions throughout the log; at its edges, a single one may.
   private var lacksCompanions: Bool {
-    // Nobody searches for the postmaster's id, so with that line the server's other lines went to a file.
+    // Nobody searches for Patroni's `postmaster pid=104`, so with that line the server's other lines went to a file.
     let server = occurrences.contains(.serverLaunched) ? [] : Self.ofServer.map(orphans)
-    let patroni = Self.ofPatroni.map { orphans(of: $0).filter(\.isPatronis) }
+    let patroni = Self.ofPatroni.map { orphans(of: $0).filter(\.isFromPatroni) }
     if server.contains(where: { $0.count > 1 }) { return true }
     let times = (server + patroni).joined().map(\.at).filter { $0 + Slack.report < end }
     guard let (first, last) = times.minAndMax() else { return false }
@@ -57,23 +57,22 @@ struct SearchSigns {
   }
 
   private func hasRunAsStandby(_ member: String) -> Bool {
-    guard let start = occurrences.first(.replicationStreaming, .serverReadyReadOnly, member: member) else {
-      return false
-    }
+    let start = occurrences.first(.replicationStreaming, .serverReadyReadOnly, member: member)
+    guard let start else { return false }
     return occurrences.contains(.agentLockOwner, member: member, in: Window(from: start.at + Horizon.series, to: nil))
   }
 
-  /// Whether a member reads another one's name in the lock twice in a row, without telling what it did in between.
+  /// Whether Patroni logs another member as the lock owner twice in a row, without a round's result in between.
   private func hasRoundWithoutResult(_ member: String) -> Bool {
     // A warning ends no round.
-    let lines = occurrences.list(ofMember: member).lazy.filter { $0.isPatronis && $0.event.level != .warning }
+    let lines = occurrences.list(ofMember: member).lazy.filter { $0.isFromPatroni && $0.event.level != .warning }
     return lines.adjacentPairs().contains { read, next in
-      read.kind == .agentLockOwner && next.kind == .agentLockOwner && next.folded == nil
-        && read[.leader] != nil && read[.leader] != read[.name]
+      guard read.kind == .agentLockOwner, next.kind == .agentLockOwner, next.folded == nil else { return false }
+      return read[.leader] != nil && read[.leader] != read[.name]
     }
   }
 }
 
 extension Occurrence {
-  var isPatronis: Bool { role == .agent && component.name == ClusterManager.patroni.component }
+  var isFromPatroni: Bool { role == .agent && component.name == ClusterManager.patroni.component }
 }
