@@ -6,9 +6,9 @@ public struct AgentHistory: Sendable {
   let heartbeats: [Occurrence]
   /// All lines of the agent itself, in time order.
   let signs: [Occurrence]
-  /// Its first lines after each start.
+  /// The agent's first line after each of its starts.
   public let starts: [Occurrence]
-  /// Whether the log would have a line for each of its rounds, so that a silence tells something; only Patroni's has.
+  /// Whether the log has a line for each round, so that a silence is evidence; true only of Patroni.
   let logsRounds: Bool
   public let pace: Timing.Pace
   public let track: Track<AgentState>
@@ -16,47 +16,46 @@ public struct AgentHistory: Sendable {
   init(of member: String, in occurrences: Occurrences, timing: Timing, coverage: LogCoverage) {
     pace = timing.pace(of: member)
     signs = occurrences.list(ofMember: member).filter { $0.role == .agent }
-    let (heard, silence) = (coverage.end(of: signs.last), pace.silence)
-    track = Track(
-      occurrences.list(ofMember: member),
-      lifetime: { $0 == .running ? .bridges(silence) : .lasts(until: heard) },
-      claim: Claim.of
-    )
+    let (logEnd, silence) = (coverage.end(of: signs.last), pace.silence)
+    let lines = occurrences.list(ofMember: member)
+    track = Track(lines, lifetime: { $0 == .running ? .bridges(silence) : .lasts(until: logEnd) }, claim: Claim.of)
     heartbeats = signs.filter { $0.kind == .agentHeartbeat }
     starts = zip(signs, signs.dropFirst() + signs.suffix(1)).filter(Self.isStart).map(\.0)
-    logsRounds =
-      signs.last?.component.name == ClusterManager.patroni.component && !coverage.routine.withoutRounds.contains(member)
+    let isPatroni = signs.last?.component.name == ClusterManager.patroni.component
+    logsRounds = isPatroni && !coverage.routine.withoutRounds.contains(member)
   }
 
-  /// Its last heartbeats, if they come from two agents that lead by turns; two copies of one log have the same times.
+  /// The last heartbeats, if two agents with this member's name log them in turn, each as the leader.
+  ///
+  /// Identical lines do not count, because they come from two copies of one log.
   package var namesakes: [Occurrence]? {
     let last = heartbeats.suffix(6).filter { $0.statedRole == .leader && $0.hasOwnTime }
     let turns = last.adjacentPairs().count { $0.source != $1.source }
     return turns >= 3 && Set(last.map(\.text)).count == last.count ? last : nil
   }
 
-  /// Patroni does not log its start: it selects a server of the DCS, and then finds its server stopped, or the lease of the
-  /// leader lock made by an earlier process.
+  /// Patroni does not log its start, but `Selected new etcd server http://etcd3:2379` and right after it
+  /// `Postgresql is not running.` or `I am the leader but not owner of the lease`.
   private static func isStart(_ sign: Occurrence, before next: Occurrence) -> Bool {
     if sign.kind == .agentStarted { return true }
-    let isNew = next.kind == .agentServerDown || next.kind == .dcsLeaseLost && next.reason == .foreign
-    return sign.kind == .dcsReconnected && isNew && next.at.seconds(since: sign.at) < Slack.step
+    let showsNewProcess = next.kind == .agentServerDown || next.kind == .dcsLeaseLost && next.reason == .foreign
+    return sign.kind == .dcsReconnected && showsNewProcess && next.at.seconds(since: sign.at) < Slack.step
   }
 
-  /// Whether it has also been seen at that pace, and not only in trouble.
+  /// Whether the log has the agent's routine heartbeats, and not only its lines about trouble.
   var isRegular: Bool { logsRounds && !heartbeats.isEmpty }
 
   public var isHeard: Bool { !signs.isEmpty }
 
-  /// The last sign that it ran.
+  /// The agent's last line up to an instant.
   public func lastSign(upTo instant: Instant) -> Occurrence? { signs.last(upTo: instant) }
 
-  /// The end of its last round in a time, which states the member's role.
+  /// The last heartbeat in a window; it states the member's role.
   public func lastRound(in window: Window = .always) -> Occurrence? { heartbeats.within(window).last }
 
   public func firstRound(after instant: Instant) -> Occurrence? { heartbeats.first(after: instant) }
 
-  /// The last round in which it renewed the lock as a primary.
+  /// The last heartbeat in which the agent holds the lock as a primary.
   public func lastLead(in window: Window) -> Occurrence? { heartbeats.within(window).last { $0.statedRole == .leader } }
 
   public func role(before line: Occurrence) -> StatedRole? { heartbeats.before(index: line.index).last?.statedRole }

@@ -1,6 +1,7 @@
 import Algorithms
 public import Model
 
+/// What a client attempts in the database.
 public enum ClientOperation: Hashable, Sendable {
   case write
   case read
@@ -26,7 +27,7 @@ public struct ClientOutage: Hashable, Sendable {
   var heardFrom: Instant?
   /// Where the logs break off before a gap that hides the end.
   public var heardUntil: Instant?
-  /// Whether the client has no parser, so that nothing is known of how it behaves when it fails.
+  /// Whether the client has no parser, so that its behavior after a failure is unknown.
   public var isByShape = false
   /// Whether the client gave up, and no line shows that anything was repaired afterwards.
   var isAbandoned = false
@@ -36,8 +37,7 @@ public struct ClientOutage: Hashable, Sendable {
 
   /// Whether the client may have waited for a server that stopped during a span.
   ///
-  /// A client that never logs again proves this only if the stop followed its last success at once; else its log just
-  /// ends.
+  /// If the client never logs again, the stop must follow its last success at once; otherwise its log merely ends.
   public func mayBelong(to stop: Window) -> Bool {
     guard window.overlaps(stop) else { return false }
     if isByShape {
@@ -48,7 +48,7 @@ public struct ClientOutage: Hashable, Sendable {
     return stop.from.seconds(since: lastGood.at) < Self.patience(rhythm)
   }
 
-  /// The pause as the outage that some stops caused; a gap is part of it only where a stop lasts through the gap.
+  /// The part of this pause that server stops explain; a gap in the logs counts only if a stop lasts through it.
   public func caused(by stops: [Window]) -> ClientOutage {
     guard let gap = unwitnessed, gap.seconds >= LogCoverage.shortestGap else { return self }
     let patience = Self.patience(rhythm)
@@ -74,7 +74,7 @@ public struct ClientHistory: Sendable {
   public let readsSucceeded: [Occurrence]
   /// Outages that the clients' own lines prove.
   public let outages: ClientOutages
-  /// Pauses that are short or that nobody witnessed, which count as outages only if a server was down at that time.
+  /// Pauses that are short or fall into a gap of all logs; they count as outages only if a server was down then.
   public let hesitations: ClientOutages
   /// Silences between writes in which no other source was heard either.
   public let gaps: [ClosedRange<Instant>]
@@ -83,7 +83,7 @@ public struct ClientHistory: Sendable {
   /// The longest usual time between two writes, in seconds.
   public let longestPause: Double
 
-  /// The runs of failures of clients that log no writes, which have no ends of their own.
+  /// The series of failures of clients that log no writes, so that no success marks the end of a series.
   let errorRuns: [[Occurrence]]
   /// The runs of errors with which a server answered a client's own mistake; they are no outage.
   let answeredRuns: [[Occurrence]]
@@ -113,14 +113,9 @@ public struct ClientHistory: Sendable {
     )
     let failedWrites = occurrences.of(.clientWriteFailed, .clientConnectFailed)
     let failedReads = occurrences.of(.clientReadFailed, .clientConnectFailed)
-    var found =
-      finder.outages(of: .write, good: writesSucceeded, writes, bad: failedWrites)
-      + finder.outages(
-        of: .read,
-        good: readsSucceeded,
-        ClientRhythm(of: readsSucceeded, in: occurrences),
-        bad: failedReads
-      )
+    let reads = ClientRhythm(of: readsSucceeded, in: occurrences)
+    var found = finder.outages(of: .write, good: writesSucceeded, writes, bad: failedWrites)
+    found += finder.outages(of: .read, good: readsSucceeded, reads, bad: failedReads)
     let edges = OutageEdges(occurrences, successes: writesSucceeded, coverage: coverage)
     found = found.flatMap(edges.shownParts)
     if !outsiders.clients.isEmpty {
@@ -137,7 +132,7 @@ public struct ClientHistory: Sendable {
       }
   }
 
-  /// Whether there are client lines.
+  /// Whether the log shows any write of a client, successful or not.
   public var isObserved: Bool { !writesSucceeded.isEmpty || !writesFailed.isEmpty }
 
   /// Whether lines of successful writes were left out.
@@ -163,14 +158,15 @@ public struct ClientHistory: Sendable {
     return writesSucceeded.within(span.widened(bySeconds: isShort ? Slack.stamp : -Slack.stamp)).count > 1
   }
 
-  /// The position at which a client writes the first row of its table, if nothing succeeded before: earlier failures
-  /// belong to the set-up of the cluster.
+  /// The position of the write of row 1, if nothing succeeded before it; earlier failures belong to the set-up.
   private static func firstUse(_ writes: [Occurrence], _ reads: [Occurrence]) -> Int? {
     guard let first = writes.first, first.integer(.rowID) == 1 else { return nil }
-    return reads.first.map { $0.index > first.index } ?? true ? first.index : nil
+    if let read = reads.first, read.index <= first.index { return nil }
+    return first.index
   }
 }
 
+/// Finds the outages in a client's successes and failures.
 private struct ClientOutageFinder {
   /// The position of the first successful write if nothing had worked before.
   let firstUse: Int?
@@ -182,29 +178,19 @@ private struct ClientOutageFinder {
   var omissions: [Window] = []
 
   /// Finds an outage wherever a failure, or a pause far longer than usual, lies between two successes.
-  mutating func outages(
-    of operation: ClientOperation,
-    good: [Occurrence],
-    _ usual: ClientRhythm,
-    bad: [Occurrence]
-  ) -> [ClientOutage] {
+  mutating func outages(of operation: ClientOperation, good: [Occurrence], _ usual: ClientRhythm, bad: [Occurrence])
+    -> [ClientOutage]
+  {
     let rhythm = usual.seconds
-    let restlessness = max(rhythm * 1.8, rhythm + 0.8)
+    let toleratedPause = max(rhythm * 1.8, rhythm + 0.8)
     var result: [ClientOutage] = []
     let before = good.first.map { bad.before(index: $0.index) } ?? bad[...]
     if good.isEmpty, coverage.routine.isSearchResult { return runs(of: operation, bad, rhythm: rhythm, before: nil) }
     if let last = before.last {
-      result.append(
-        ClientOutage(
-          operation: operation,
-          lastGood: nil,
-          firstGood: good.first,
-          failures: Array(before),
-          rhythm: rhythm,
-          isCertain: true,
-          isBeforeFirstUse: firstUse.map { last.index < $0 } ?? false
-        )
-      )
+      var outage = ClientOutage(operation: operation, failures: Array(before), rhythm: rhythm, isCertain: true)
+      outage.firstGood = good.first
+      outage.isBeforeFirstUse = firstUse.map { last.index < $0 } ?? false
+      result.append(outage)
     }
     var place = before.endIndex
     for (position, last) in good.enumerated() {
@@ -214,21 +200,22 @@ private struct ClientOutageFinder {
       let failures = Array(bad[firstFailure..<place])
       let start = last.at
       let gap = (next?.at ?? logEnd).seconds(since: start)
-      guard !failures.isEmpty || gap > restlessness else { continue }
+      guard !failures.isEmpty || gap > toleratedPause else { continue }
       let isLeftOut = next.map { usual.hasLinesLeftOut(between: last, and: $0, failures: failures.lineCount) }
       if isLeftOut ?? hasRecoveredUnseen(after: failures.last, rhythm: rhythm) {
         if operation == .write { omissions.append(Window(from: start, to: next?.at)) }
         result += runs(of: operation, failures, rhythm: rhythm, before: next)
         continue
       }
-      // A silence at the end may only mean that this log was collected earlier than the others.
       let isFolded = next.map { usual.isFolded(from: start, to: $0.at) } ?? false
-      let silence = gap > usual.longest && !isFolded && failures.isEmpty ? next.map { start...$0.at } : nil
+      let isLongPause = gap > usual.longest && !isFolded && failures.isEmpty
+      // A silence at the end may only mean that this log was collected earlier than the others.
+      let silence = isLongPause ? next.map { start...$0.at } : nil
       let unwitnessed = silence.flatMap(coverage.unwitnessed)
       let isSilent = silence != nil && unwitnessed == nil
       // Times in whole seconds may be closer together than they seem.
-      let isHesitant = gap - last.uncertainty > restlessness && !isFolded
-      guard !failures.isEmpty || isSilent || isHesitant else { continue }
+      let isLate = gap - last.uncertainty > toleratedPause && !isFolded
+      guard !failures.isEmpty || isSilent || isLate else { continue }
       result.append(
         ClientOutage(
           operation: operation,
@@ -239,7 +226,7 @@ private struct ClientOutageFinder {
           rhythm: rhythm,
           isCertain: !failures.isEmpty || isSilent,
           unwitnessed: unwitnessed,
-          heardUntil: breakOff(after: failures.last, before: next, rhythm: rhythm)
+          heardUntil: startOfFinalGap(after: failures.last, before: next, rhythm: rhythm)
         )
       )
     }
@@ -271,7 +258,7 @@ private struct ClientOutageFinder {
   }
 
   /// The beginning of a gap after which the client works at once, so that nothing shows the outage lasting through it.
-  private func breakOff(after failure: Occurrence?, before success: Occurrence?, rhythm: Double) -> Instant? {
+  private func startOfFinalGap(after failure: Occurrence?, before success: Occurrence?, rhythm: Double) -> Instant? {
     guard let failure, let success, let gap = gap(from: failure, to: success) else { return nil }
     return success.at.seconds(since: gap.upperBound) < ClientOutage.patience(rhythm) ? gap.lowerBound : nil
   }
@@ -310,7 +297,7 @@ private struct ClientRhythm {
       gaps.append(gap > Slack.report ? gap / (1 + counter.unseen(between: last, and: next)) : gap)
     }
     seconds = gaps.median ?? seconds
-    // A client that writes in bursts shows nothing between them.
+    // For a client that writes in bursts, the pause between two bursts is the usual one.
     let pauses = gaps.filter { $0 > longest && $0 <= ClientTime.timeout }
     if pauses.count > 2 + gaps.count / 16, good.first?[.rowID] == nil { seconds = pauses.median ?? seconds }
   }

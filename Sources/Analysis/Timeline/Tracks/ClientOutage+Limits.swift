@@ -2,8 +2,9 @@ import Algorithms
 import Model
 
 extension ClientOutage {
-  /// As much as a client without a parser proves: it may be stopped, give up after an error, or keep a dead connection.
+  /// The outage, reduced to what a client without a parser proves; nil if the client proves none.
   ///
+  /// Such a client may be stopped, give up after an error, or keep a dead connection.
   /// `lastReturn` is when a primary, a proxy or a pooler last began to work.
   func limited(by outsiders: ClientSources, startup: Window?, lastReturn: Instant?, logEnd: Instant) -> ClientOutage? {
     let lines = failures.isEmpty ? [lastGood, firstGood].compactMap(\.self) : failures
@@ -12,11 +13,9 @@ extension ClientOutage {
     (outage.isByShape, outage.isCertain) = (true, !failures.isEmpty)
     guard let first = failures.first, let last = failures.last else { return outage }
     guard let firstGood else {
-      // Another client may still be writing.
-      if let lastGood, failures.allSatisfy({ $0.source != lastGood.source }),
-        logEnd <= lastGood.at + rhythm * 2 + Slack.stamp
-      {
-        return nil
+      if let lastGood, failures.allSatisfy({ $0.source != lastGood.source }) {
+        let isOtherClientWorking = logEnd <= lastGood.at + rhythm * 2 + Slack.stamp
+        if isOtherClientWorking { return nil }
       }
       let isRepaired = lastReturn.map { $0 > window.from } ?? false
       let retries = failures.count { !$0.hasTime && $0.shows(.connectionError) }
@@ -30,9 +29,9 @@ extension ClientOutage {
       return outage
     }
     // One client's trouble is no outage while another one works.
-    let hasOthers = outsiders.clients.values.count { $0.use == .writes } > 1 || firstGood.source != last.source
-    if hasOthers, window.seconds ?? 0 <= rhythm * 2 + Slack.stamp { return nil }
-    // A new proxy takes standbys for primaries until it has checked them.
+    let hasOtherClients = outsiders.clients.values.count { $0.use == .writes } > 1 || firstGood.source != last.source
+    if hasOtherClients, window.seconds ?? 0 <= rhythm * 2 + Slack.stamp { return nil }
+    // A proxy that has just started also sends writes to standbys, until it has checked them.
     let isSettling = lastGood == nil || window.seconds ?? 0 < Slack.report
     outage.isBeforeFirstUse = isSettling && startup?.contains(first.at) == true
     if last.hasTime, firstGood.at > last.at + Horizon.series { outage.heardUntil = last.at }
@@ -41,12 +40,13 @@ extension ClientOutage {
 }
 
 extension [Occurrence] {
-  /// After a longer pause, failures have stopped, in seconds.
+  /// The longest pause within one series of these failures, in seconds.
   var lull: Double {
     let pauses = adjacentPairs().map { $1.at.seconds(since: $0.at) }.filter { $0 > Slack.echo }
     return Swift.min(Swift.max((pauses.median ?? 0) * 3, ClientTime.timeout + Slack.step), Horizon.series)
   }
 
+  /// These failures, split into series.
   var runs: [[Occurrence]] { chunked { [lull] in $1.at <= $0.at + lull || $1.folded != nil }.map(Array.init) }
 }
 

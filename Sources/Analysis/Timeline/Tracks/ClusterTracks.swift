@@ -27,9 +27,9 @@ public final class ClusterTracks: Sendable {
   public let store: StoreHistory
   /// In time order.
   package let stackStops: [StackStop]
-  /// Until the cluster first works, if the log begins with its start.
+  /// The time until the cluster first works, if the log begins with its start.
   package let startup: Window?
-  /// By member, the times at which others have read its name in the leader lock.
+  /// For each member, the times at which other members read its name in the leader lock.
   let lockReadings: [String: [Instant]]
 
   init(_ log: IdentifiedLog) {
@@ -48,29 +48,15 @@ public final class ClusterTracks: Sendable {
       undatedChange: log.routeChanges.last
     )
     promotions = Promotion.all(in: occurrences, directory: directory)
-    leadership = Leadership(
-      LeadWitnesses(occurrences, directory, proxies, log.chronology.clocks, timing, routine),
-      promotions: promotions,
-      from: log.firstAt
-    )
-    let coverage = LogCoverage(
-      log.chronology,
-      contents,
-      sources: sources,
-      routine: routine,
-      timing: timing,
-      whole: whole
-    )
+    let chronology = log.chronology
+    let witnesses = LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing, routine)
+    leadership = Leadership(witnesses, promotions: promotions, from: log.firstAt)
+    let coverage = LogCoverage(chronology, contents, sources: sources, routine: routine, timing: timing, whole: whole)
     self.coverage = coverage
     agents = Self.each(directory) { AgentHistory(of: $0, in: occurrences, timing: timing, coverage: coverage) }
-    servers = agents.reduce(into: [:]) { servers, agent in
-      servers[agent.key] = ServerHistory(
-        of: agent.key,
-        in: occurrences,
-        agent: agent.value,
-        coverage: coverage,
-        from: log.firstAt
-      )
+    servers = agents.reduce(into: [:]) { servers, entry in
+      let (member, agent) = entry
+      servers[member] = ServerHistory(of: member, in: occurrences, agent: agent, coverage: coverage, from: log.firstAt)
     }
     lockReadings = Self.lockReadings(by: agents, occurrences, directory)
     synchrony = Self.each(directory) { Track(synchronyOf: $0, in: occurrences, coverage: coverage) }
@@ -82,13 +68,8 @@ public final class ClusterTracks: Sendable {
     let hasStore = contents.contains { !$0.stores.isEmpty }
     isManagerShown = hasStore || managers.contains { ClusterManager.agents[$0] != nil || $0 == "cnpg" }
     replication = Self.each(directory) { ReplicationHistory(of: $0, in: occurrences, coverage: coverage) }
-    clients = ClientHistory(
-      occurrences,
-      outsiders: log.outsiders,
-      startup: startup,
-      logEnd: log.lastAt,
-      coverage: coverage
-    )
+    let outsiders = log.outsiders
+    clients = ClientHistory(occurrences, outsiders: outsiders, startup: startup, logEnd: log.lastAt, coverage: coverage)
     poolers = PoolerHistory(occurrences, clients: clients, coverage: coverage, contents: contents, directory: directory)
     poolerPauses = PoolerPause.all(in: occurrences, sources: sources)
     store = StoreHistory(occurrences, contents: contents, sources: sources, directory: directory, timing: timing)
@@ -135,16 +116,15 @@ public final class ClusterTracks: Sendable {
       + "\(others); silence alone is not counted as an outage."
   }
 
-  /// Which lines would give a better figure if they had times, and how to get them; nil if there are none.
+  /// A warning that names the sources without timestamps and says how to get them; nil if there are none.
   public var timesWarning: String? {
     let untimed = clients.outsiders.clients.filter { $0.value.use == .untimed }.keys.sorted()
     let all = (untimed + [proxies.undated.source].compactMap(\.self)).compactMap { log.sources[$0] }
     guard !all.isEmpty, log.firstAt.isDated else { return nil }
-    let cure = all.contains { $0.framing == .compose } ? "`docker compose logs --timestamps`" : "a log with times"
-    return "The lines of \(all.prefix(4).map(\.name).list()) have no times; \(cure) gives a better figure."
+    let remedy = all.contains { $0.framing == .compose } ? "`docker compose logs --timestamps`" : "a log with times"
+    return "The lines of \(all.prefix(4).map(\.name).list()) have no times; \(remedy) gives a better figure."
   }
 
-  /// The line of an occurrence as evidence.
   public func evidence(_ occurrence: Occurrence) -> Evidence {
     log.evidence(occurrence.event, at: coverage.hasTime(occurrence) ? occurrence.at : nil)
   }
@@ -158,11 +138,8 @@ public final class ClusterTracks: Sendable {
   /// Nil unless the source was read as a client without a parser.
   public func client(_ source: SourceID) -> SourceClient? {
     clients.outsiders.clients[source].map { client in
-      let (line, at) = (client.by.event, client.use == .untimed ? nil : client.by.at)
-      return SourceClient(
-        shows: client.use,
-        evidence: log.evidence(line, at: at)
-      )
+      let at = client.use == .untimed ? nil : client.by.at
+      return SourceClient(shows: client.use, evidence: log.evidence(client.by.event, at: at))
     }
   }
 

@@ -29,15 +29,13 @@ public struct FailedAttempt: Hashable, Sendable, Timed {
         connected[pointer] = line.at
         continue
       }
-      let own = connected.removeValue(forKey: pointer)
-      guard [.crashed, .connectFailed, .connectTimeout, .dns, .loginFailed].contains(line.reason)
-      else { continue }
+      let loggedStart = connected.removeValue(forKey: pointer)
+      guard [.crashed, .connectFailed, .connectTimeout, .dns, .loginFailed].contains(line.reason) else { continue }
       // The attempt's own line is more precise than the printed age, which is in whole seconds.
       let age = line.seconds(.ageSeconds) ?? 0
-      let opened = own.flatMap { abs(line.at.seconds(since: $0) - age) < Slack.printedAge ? $0 : nil }
+      let opened = loggedStart.flatMap { abs(line.at.seconds(since: $0) - age) < Slack.printedAge ? $0 : nil }
       failures.append(FailedAttempt(began: opened ?? line.at - age, by: line))
     }
     return failures
   }
-
 }

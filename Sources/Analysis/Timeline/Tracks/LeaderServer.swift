@@ -1,24 +1,24 @@
 package import Model
 
 extension ClusterTracks {
-  /// The one state of a leader's server throughout a time; without its own log, its standbys' streams stand in.
+  /// The state of a leader's server, if constant in a window; without its log, the standbys' streams are the evidence.
   package func server(ofLeader leader: String, throughout window: Window) -> MemberEnd.Server? {
     if isLogging(leader), let history = servers[leader] {
       guard history.state(at: window.from).isWritable, history.spans.within(window).allSatisfy(\.state.isWritable)
       else { return nil }
-      let sides = [Window.upTo(window.from - Slack.tick), Window(from: window.from + Slack.tick, to: nil)]
-      if sides.allSatisfy({ agents[leader]?.lastLead(in: $0) != nil }) { return .primary }
-      if isJustCutOff(leader, since: window.from) { return .unresponsive }
+      let beforeAndAfter = [Window.upTo(window.from - Slack.tick), Window(from: window.from + Slack.tick, to: nil)]
+      if beforeAndAfter.allSatisfy({ agents[leader]?.lastLead(in: $0) != nil }) { return .primary }
+      if isCutOffFromDCS(leader, since: window.from) { return .unresponsive }
     }
     let around = window.widened(bySeconds: Slack.client)
     let standbys = log.directory.members.filter { $0 != leader }.map {
       (name: $0, breaks: replication[$0]?.breaks.within(around) ?? [])
     }
-    let isMissed = standbys.flatMap(\.breaks).contains { line in
+    let hasStandbyLostLeader = standbys.flatMap(\.breaks).contains { line in
       [.replicationBroken, .replicationConnectFailed].contains(line.kind)
         && line[.host].map { log.directory.canonical($0) == leader } ?? true
     }
-    if isMissed, !isLogging(leader) { return .unresponsive }
+    if hasStandbyLostLeader, !isLogging(leader) { return .unresponsive }
     let isFollowed = standbys.contains { $0.breaks.isEmpty && servers[$0.name]?.hasServerLog == true }
     return isFollowed && lastFollowing(of: leader, in: Window(from: window.from, to: nil)) != nil ? .primary : nil
   }
@@ -31,7 +31,7 @@ extension ClusterTracks {
   }
 
   /// Whether the leader's requests to the DCS have failed since an instant, while a standby still reads the lock.
-  private func isJustCutOff(_ leader: String, since start: Instant) -> Bool {
+  private func isCutOffFromDCS(_ leader: String, since start: Instant) -> Bool {
     let since = Window(from: start + Slack.stamp, to: nil)
     return log.occurrences.contains(.dcsUnreachable, member: leader, in: since)
       && agents[leader]?.lastLead(in: since) == nil

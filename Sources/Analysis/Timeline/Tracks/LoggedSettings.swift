@@ -5,8 +5,8 @@ import Secrets
 extension ClusterTracks {
   public var serverSettings: [ObservedSetting] { [connectTimeout].compactMap { $0 } + changed }
 
-  /// The limit of reported settings.
-  private static let most = 12
+  /// The maximum number of changed settings in a report.
+  private static let settingsLimit = 12
 
   /// The last printed value of each setting, in the order in which they first appear.
   private var changed: [ObservedSetting] {
@@ -19,7 +19,7 @@ extension ClusterTracks {
       if last[name] == nil { names.append(name) }
       last[name] = line
     }
-    return names.prefix(Self.most).compactMap { name in
+    return names.prefix(Self.settingsLimit).compactMap { name in
       last[name].map { logged("postgresql", name, $0[.value], by: $0) }
     }
   }
@@ -35,6 +35,7 @@ extension ClusterTracks {
     return logged("postgresql", "primary_conninfo connect_timeout", String(seconds), by: line)
   }
 
+  /// Patroni's optional modes, as far as its lines show them.
   public var switches: [ObservedSetting] {
     // Patroni mentions synchronous standbys only in synchronous mode.
     let synchronous = lines(.replicationSyncChanged, .replicationSyncMissing).filter {
@@ -43,9 +44,7 @@ extension ClusterTracks {
     let quorum = synchronous.first { $0.reason == .quorum }
     let noRewind = lines(.rewindImpossible).first { $0.reason == .disabled }
     // Patroni creates and drops slots of its members only with `use_slots`.
-    let slots = lines(.replicationSlotChanged).first {
-      [.created, .dropped, .expired, .active].contains($0.reason)
-    }
+    let slots = lines(.replicationSlotChanged).first { [.created, .dropped, .expired, .active].contains($0.reason) }
     let watchdog = lines(.faultWatchdog).first { $0.shows(.watchdogRequired) }
     let switches = [
       ("synchronous_mode", quorum == nil ? "on" : "quorum", quorum ?? synchronous.first),
@@ -54,15 +53,11 @@ extension ClusterTracks {
       ("postgresql.use_slots", "true", slots),
       ("watchdog.mode", "required", watchdog),
     ]
-    return switches.compactMap { name, value, line in
-      line.map { logged("patroni", name, value, by: $0) }
-    }
+    return switches.compactMap { name, value, line in line.map { logged("patroni", name, value, by: $0) } }
   }
 
   /// Patroni's own lines of some kinds.
-  private func lines(_ kinds: EventKind...) -> [Occurrence] {
-    log.occurrences.of(kinds).filter { $0.role == .agent }
-  }
+  private func lines(_ kinds: EventKind...) -> [Occurrence] { log.occurrences.of(kinds).filter { $0.role == .agent } }
 
   /// Settings that the components themselves report as wrong.
   public var brokenRules: [ObservedSetting] {

@@ -12,7 +12,7 @@ public struct LostStoreMember: Sendable {
   public let by: Occurrence
   /// The error with which it ended, if its own log shows one.
   public let failure: Event?
-  /// The line that shows it back.
+  /// The line that shows its return.
   let back: Occurrence?
 
   /// `logs` are the members' own lines by their names, and `names` those names by their IDs.
@@ -25,7 +25,8 @@ public struct LostStoreMember: Sendable {
     unreachable: [StoreHistory.Unreachable]
   ) {
     let peer = loss[.peer]
-    let writer = loss.isEndOfStore || loss.role == .runtime && loss.event.unit != nil ? loss.source : nil
+    let isUnitEnd = loss.role == .runtime && loss.event.unit != nil
+    let writer = loss.endsDCSMember || isUnitEnd ? loss.source : nil
     // supervisord's own file is named after no host.
     let host = writer.flatMap { sources[$0]?.name }.flatMap { $0.hasPrefix("supervisor") ? nil : $0 }
     let found = host ?? loss[.name] ?? peer.flatMap { names[$0] }
@@ -42,27 +43,25 @@ public struct LostStoreMember: Sendable {
     failure = occurrences.storeFailure(at: loss)?.event
     // A member may still report a leader while it shuts down, and one that is cut off goes on calling elections.
     let signs: [EventKind] = peer == nil ? [.dcsLeaderElected, .dcsElectionStarted] : [.dcsLeaderElected]
-    let life = lines.after(index: loss.index).first {
-      [.dcsStarting, .dcsReady].contains($0.kind) || signs.contains($0.kind) && $0.at > loss.at + RuntimeTime.stopGrace
+    let signOfLife = lines.after(index: loss.index).first { line in
+      if [.dcsStarting, .dcsReady].contains(line.kind) { return true }
+      return signs.contains(line.kind) && line.at > loss.at + RuntimeTime.stopGrace
     }
-    let later = Window(from: loss.at, to: life?.at)
-    let met = occurrences.first(
-      Sign(.dcsPeerRestored) { $0.index > loss.index && peer != nil && $0[.peer] == peer },
-      member: nil,
-      in: later
-    )
+    let isPeerRestored = Sign(.dcsPeerRestored) { $0.index > loss.index && peer != nil && $0[.peer] == peer }
+    let seenByPeer = occurrences.first(isPeerRestored, member: nil, in: Window(from: loss.at, to: signOfLife?.at))
     // In a stream without names, any start may be this member's.
     let isNameless =
       lines.isEmpty && sources[loss.source]?.isNamedByPrefix == false && loss.event.unit == nil && loss.role == .runtime
     let anyStart =
       isNameless ? occurrences.of(.dcsStarting).after(index: loss.index).first { $0.source == loss.source } : nil
-    let unheardReturn =
+    let returnWithoutLog =
       lines.isEmpty
-      ? Self.containerStart(after: loss, occurrences) ?? Self.renewedUse(after: loss, occurrences, unreachable) : nil
-    back = met ?? life ?? anyStart ?? Self.lastingStart(after: loss, occurrences) ?? unheardReturn
+      ? Self.containerStart(after: loss, occurrences) ?? Self.firstHeartbeat(after: loss, occurrences, unreachable)
+      : nil
+    back = seenByPeer ?? signOfLife ?? anyStart ?? Self.lastingStart(after: loss, occurrences) ?? returnWithoutLog
   }
 
-  /// The runtime's word is all there is about a DCS whose own log is not read, such as Consul.
+  /// The runtime's line about a new start: the only evidence for a DCS whose own log is not read, such as Consul.
   private static func containerStart(after loss: Occurrence, _ occurrences: Occurrences) -> Occurrence? {
     guard loss.event.unit == nil, let name = loss[.name] else { return nil }
     let start = Sign(.runtimeStateChanged) { $0.index > loss.index && $0[.name] == name && $0.state == .started }
@@ -70,13 +69,11 @@ public struct LostStoreMember: Sendable {
   }
 
   /// The first heartbeat after a loss that by itself kept every agent from the DCS for longer than an election takes.
-  private static func renewedUse(
+  private static func firstHeartbeat(
     after loss: Occurrence,
     _ occurrences: Occurrences,
     _ unreachable: [StoreHistory.Unreachable]
-  )
-    -> Occurrence?
-  {
+  ) -> Occurrence? {
     let aftermath = Window(from: loss.at, to: loss.latest + StoreTime.lossNoticed)
     guard loss.role == .runtime, unreachable.contains(where: { aftermath.contains($0.window.from) }),
       let beat = occurrences.first(.agentHeartbeat, in: Window(from: loss.latest + Slack.step, to: nil)),
@@ -95,7 +92,8 @@ public struct LostStoreMember: Sendable {
     let last = occurrences.last([.runtimeStateChanged, .runtimeExited], upTo: end) {
       $0.source == loss.source && $0.event.unit == unit
     }
-    return last.flatMap { $0.state == .started && $0.index > loss.index && $0.at + Horizon.calm <= end ? $0 : nil }
+    guard let last, last.state == .started, last.index > loss.index else { return nil }
+    return last.at + Horizon.calm <= end ? last : nil
   }
 
   package var window: Window { Window(from: by.at, to: back?.at) }
@@ -109,17 +107,17 @@ extension String {
 extension Occurrences {
   /// The error with which a lost member of the DCS ended; systemd reports the end a moment later.
   func storeFailure(at loss: Occurrence) -> Occurrence? {
-    guard loss.isEndOfStore || loss.event.unit != nil else { return nil }
+    guard loss.endsDCSMember || loss.event.unit != nil else { return nil }
     return of(.faultOther, in: Window(from: loss.at - Slack.report, to: loss.at + Slack.stamp)).last {
-      $0.source == loss.source && ($0.isEndOfStore || [.storeDisk, .storeFiles].contains($0.reason))
+      $0.source == loss.source && ($0.endsDCSMember || [.storeDisk, .storeFiles].contains($0.reason))
     }
   }
-
 }
 
 extension Occurrence {
-  /// Whether a member of the DCS says itself that it ends.
-  var isEndOfStore: Bool {
-    kind == .dcsStopping || kind == .faultOther && role == .dcs && event.level ?? .info >= .fatal
+  /// Whether a member of the DCS logs its own shutdown or a fatal error.
+  var endsDCSMember: Bool {
+    let isFatal = kind == .faultOther && role == .dcs && event.level ?? .info >= .fatal
+    return kind == .dcsStopping || isFatal
   }
 }

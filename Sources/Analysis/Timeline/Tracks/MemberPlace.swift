@@ -23,9 +23,9 @@ public struct MemberPlace: Sendable {
     guard let model, Unnamed.name(member) != nil else { return nil }
     // What follows the member's name may be a number, but no hash, which differs for each pod.
     let stem = container.hasSuffix(model) ? container : service(container)
-    let lead = stem.dropLast(model.count)
-    guard stem.hasSuffix(model), lead.last.map("-_.".contains) ?? true else { return nil }
-    return lead + member + container.dropFirst(stem.count)
+    let prefix = stem.dropLast(model.count)
+    guard stem.hasSuffix(model), prefix.last.map("-_.".contains) ?? true else { return nil }
+    return prefix + member + container.dropFirst(stem.count)
   }
 }
 
@@ -37,10 +37,9 @@ extension ClusterTracks {
     let other = model.flatMap(log.directory.source).flatMap { log.sources[$0] }
     let similar = own ?? log.directory.sharedSource(of: member).flatMap { log.sources[$0] } ?? other
     let framing = similar.map { $0.viewer?.framing ?? $0.framing }
-    // A namespace or Kubernetes as the DCS shows that the members are pods, which Patroni must be named after.
-    if log.origin[.namespace] != nil || store.nameByAgents == "kubernetes",
-      [nil, .plain, .dockerTimestamps].contains(framing)
-    {
+    // On Kubernetes, a member must have the name of its pod.
+    let isOnKubernetes = log.origin[.namespace] != nil || store.nameByAgents == "kubernetes"
+    if isOnKubernetes, [nil, .plain, .dockerTimestamps].contains(framing) {
       return MemberPlace(name: member, framing: .kubectl)
     }
     // Spilo runs only in containers, and the pods of a StatefulSet end in a number.
@@ -49,16 +48,17 @@ extension ClusterTracks {
     }
     let isService = similar?.viewer?.framing == .compose || similar?.origin?[.service] != nil
     // Lines with the runtime's times stay in the source of their file, which may hold the output of several commands.
-    let typed = similar?.viewer.flatMap { viewer in
+    let nameFromCommand = similar?.viewer.flatMap { viewer in
       let names = log.directory.members.compactMap { MemberPlace.renamed(viewer.target ?? "", from: $0, to: member) }
       return viewer.namesWorkload ? nil : names.first
     }
     if let own {
-      let name = own.viewer.map { own.isNamedByPrefix && !$0.namesWorkload } ?? true ? own.name : typed ?? member
+      let isSourceNameUsable = own.viewer.map { own.isNamedByPrefix && !$0.namesWorkload } ?? true
+      let name = isSourceNameUsable ? own.name : nameFromCommand ?? member
       return MemberPlace(name: name, framing: framing, pod: own.pod, isService: isService)
     }
     func renamed(_ name: String?) -> String? { name.flatMap { MemberPlace.renamed($0, from: model, to: member) } }
-    let name = other?.isNamedByPrefix == true ? renamed(other?.name) : typed
+    let name = other?.isNamedByPrefix == true ? renamed(other?.name) : nameFromCommand
     return MemberPlace(name: name ?? member, framing: framing, pod: renamed(other?.pod), isService: isService)
   }
 }
@@ -70,9 +70,7 @@ extension IdentifiedLog {
       .runtimeExited, .serverStartFailed, .agentStartFailed, .agentException, .cloneDataRemoved, .rewindFailed,
       .faultDiskFull, .faultDataLost, .faultConfiguration,
     ]
-    return kinds.lazy.flatMap { self.occurrences.of($0).suffix(4) }.contains {
-      $0.shows(.spilo)
-    }
+    return kinds.lazy.flatMap { self.occurrences.of($0).suffix(4) }.contains { $0.shows(.spilo) }
   }
 
   /// The only namespace that typed commands and Patroni's requests to Kubernetes name.
@@ -84,6 +82,7 @@ extension IdentifiedLog {
 }
 
 extension Framing {
+  /// Whether the lines come from a host's journal or syslog.
   var isOfHost: Bool {
     [.journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424].contains(self)
   }

@@ -5,8 +5,8 @@ import Model
 struct OutageEdges {
   private let occurrences: Occurrences
   private let cuts: [LogCoverage.Period]
-  /// Of a log with only the ends of each run of writes: the positions of writes whose run has lost one end.
-  private var singles: Set<Int> = []
+  /// If the log keeps only the first and last write of each run: the positions of writes that are alone in their run.
+  private var loneWrites: Set<Int> = []
 
   init(_ occurrences: Occurrences, successes: [Occurrence], coverage: LogCoverage) {
     (self.occurrences, cuts) = (occurrences, coverage.cuts)
@@ -14,13 +14,13 @@ struct OutageEdges {
       last - first > successes.count * 4
     else { return }
     let attempts = occurrences.of(.clientWriteSucceeded, .clientWriteFailed, .clientConnectFailed)
-    singles = Set(attempts.split(whereSeparator: \.kind.isClientFailure).compactMap(\.only?.index))
+    loneWrites = Set(attempts.split(whereSeparator: \.kind.isClientFailure).compactMap(\.only?.index))
   }
 
   func shownParts(of outage: ClientOutage) -> [ClientOutage] {
-    guard !cuts.isEmpty || !singles.isEmpty else { return [outage] }
+    guard !cuts.isEmpty || !loneWrites.isEmpty else { return [outage] }
     guard !outage.failures.isEmpty else {
-      let isRestLeftOut = outage.firstGood == nil && singles.contains(outage.lastGood?.index ?? -1)
+      let isRestLeftOut = outage.firstGood == nil && loneWrites.contains(outage.lastGood?.index ?? -1)
       return isRestLeftOut || isCut(from: outage.lastGood, to: outage.firstGood) ? [] : [outage]
     }
     return outage.failures.chunked { !isCut(from: $0, to: $1) }.map { run in
@@ -37,7 +37,7 @@ struct OutageEdges {
 
   private func isLastSuccess(_ success: Occurrence?, before failure: Occurrence) -> Bool {
     guard let success else { return true }
-    let mayBeginItsRun = singles.contains(success.index) && failure.at > success.at + ClientTime.timeout
+    let mayBeginItsRun = loneWrites.contains(success.index) && failure.at > success.at + ClientTime.timeout
     return !mayBeginItsRun && !isCut(from: success, to: failure)
   }
 
@@ -45,7 +45,7 @@ struct OutageEdges {
     guard let success else { return true }
     let justBefore = Window(from: success.at - ClientTime.timeout, to: success.latest)
     let mayEndItsRun =
-      singles.contains(success.index) && !justBefore.contains(failure.at)
+      loneWrites.contains(success.index) && !justBefore.contains(failure.at)
       && !occurrences.contains(.leaderAcquired, .serverReady, .proxyServerUp, .poolerStarting, in: justBefore)
     return !mayEndItsRun && !isCut(from: failure, to: success)
   }

@@ -44,23 +44,22 @@ public struct PoolerHistory: Sendable {
     downs = Self.downs(occurrences, clients, coverage, contents)
   }
 
-  /// Whether it lost or missed its servers, or turned clients away for want of one without a server refusing its login.
+  /// Whether a pooler lost or could not reach its servers, or rejected clients for that reason and not for a bad login.
   package func hasLostServers(in window: Window) -> Bool {
     let closed = serverClosed.within(window)
     if closed.contains(where: { [.crashed, .connectFailed, .connectTimeout].contains($0.reason) }) { return true }
     // PgBouncer repeats this refusal for a while after one failed attempt, whose own line may be missing.
-    let isHoldingOff = clientsFailed.within(window).contains { $0.reason == .serverLogin && $0[.error] == nil }
-    return isHoldingOff && loginsFailed.within(Window(from: window.from - Horizon.series, to: window.to)).isEmpty
+    let isWaitingToRetry = clientsFailed.within(window).contains { $0.reason == .serverLogin && $0[.error] == nil }
+    return isWaitingToRetry && loginsFailed.within(Window(from: window.from - Horizon.series, to: window.to)).isEmpty
   }
 
   /// Whether a client was rejected because its database does not exist, which says nothing about other databases.
   func lacksDatabase(_ client: Occurrence) -> Bool {
     guard client.reason == .serverLogin, client[.error] == nil else { return client.shows(.missingDatabase) }
     // The pool may have another name than its database; the connection that is closed next shows it.
-    return loginsFailed.within(Window(from: client.at - Horizon.series, to: client.at + Slack.signal)).suffix(8).last {
-      login in
-      serverClosed.after(index: login.index).first?[.database] == client[.database]
-    }?.shows(.missingDatabase) ?? false
+    let recent = loginsFailed.within(Window(from: client.at - Horizon.series, to: client.at + Slack.signal)).suffix(8)
+    let login = recent.last { serverClosed.after(index: $0.index).first?[.database] == client[.database] }
+    return login?.shows(.missingDatabase) ?? false
   }
 
   private static func downs(
@@ -80,14 +79,9 @@ public struct PoolerHistory: Sendable {
         let seen = coverage.times(of: occurrence.source)
         let limit = occurrence.at - Slack.burst
         let isFirst = contents[occurrence.source]?.poolersFirstLine == occurrence.event.arrival
-        let line = isFirst ? nil : seen[..<seen.partitioningIndex(where: { $0 >= limit })].last
-        guard
-          let earlier = [line, clients.lastWrite(beforeReturnAt: occurrence.at, isRestart: line != nil)].compactMap(
-            \.self
-          ).max()
-        else {
-          continue
-        }
+        let lastLine = isFirst ? nil : seen[..<seen.partitioningIndex(where: { $0 >= limit })].last
+        let lastWrite = clients.lastWrite(beforeReturnAt: occurrence.at, isRestart: lastLine != nil)
+        guard let earlier = [lastLine, lastWrite].compactMap(\.self).max() else { continue }
         result.append((Window(from: earlier, to: occurrence.at), occurrence))
       }
     }

@@ -2,9 +2,7 @@ import Model
 
 /// A command on PgBouncer's console, or a signal, that holds clients back, with the commands that would undo it.
 package struct PoolerPause: Hashable, Sendable {
-  /// What a command holds back.
-  ///
-  /// Only the command for the same target undoes it.
+  /// What a command holds back; only a command for the same target undoes it.
   package enum Target: Hashable, Sendable {
     case pooler
     case paused(database: String)
@@ -33,9 +31,7 @@ extension PoolerPause {
     return poolers.values.flatMap { ConsoleReplay($0).pauses }.sorted { $0.line.index < $1.line.index }
   }
 
-  /// Removes the commands that PgBouncer has refused.
-  ///
-  /// It logs that a command was issued before it checks the command.
+  /// Removes refused commands: PgBouncer logs `PAUSE 'good' command issued` before it checks the command.
   static func removeRefused(from events: inout [TimedEvent]) {
     guard events.contains(where: { $0.event.kind == .poolerCommandRefused }) else { return }
     var lastCommands: [SourceID: Int] = [:]
@@ -57,13 +53,13 @@ extension PoolerPause {
 /// Follows the state of one pooler through its lines.
 private struct ConsoleReplay {
   private(set) var pauses: [PoolerPause] = []
-  /// The positions among `pauses`.
+  /// For each target, the positions in `pauses` of the pauses that have not ended.
   private var open: [PoolerPause.Target: [Int]] = [:]
   /// The databases that have had a server connection since the pooler started.
-  private var used: Set<String> = []
+  private var usedDatabases: Set<String> = []
 
-  /// A plan cannot list more, and `SHOW DATABASES` has the others.
-  private static let mostDatabases = 32
+  /// The limit of databases in a plan; `SHOW DATABASES` lists the others.
+  private static let databaseLimit = 32
 
   init(_ lines: [Occurrence]) {
     for line in lines {
@@ -73,7 +69,7 @@ private struct ConsoleReplay {
       case .poolerCommandRefused: if line[.action] == "RESUME" { learnNotPaused(from: line) }
       case .poolerStarting, .poolerStopping:
         for target in open.keys { end(target, by: line) }
-        used = []
+        usedDatabases = []
       default: note(line)
       }
     }
@@ -84,7 +80,7 @@ private struct ConsoleReplay {
     // A second KILL pauses all that the first one did.
     if target == .everyDatabase { end(target, by: line) }
     open[target, default: []].append(pauses.count)
-    pauses.append(PoolerPause(line: line, target: target, databases: target == .everyDatabase ? used : []))
+    pauses.append(PoolerPause(line: line, target: target, databases: target == .everyDatabase ? usedDatabases : []))
   }
 
   private mutating func resume(_ line: Occurrence) {
@@ -108,9 +104,9 @@ private struct ConsoleReplay {
 
   /// The connections that `KILL` closes name its databases, also if they were opened before the log begins.
   private mutating func note(_ connection: Occurrence) {
-    guard let database = connection[.database], used.count < Self.mostDatabases, used.insert(database).inserted,
-      let kill = open[.everyDatabase]?.last, connection.kind == .poolerServerClosed
-    else { return }
+    guard let database = connection[.database], usedDatabases.count < Self.databaseLimit else { return }
+    let isNew = usedDatabases.insert(database).inserted
+    guard isNew, connection.kind == .poolerServerClosed, let kill = open[.everyDatabase]?.last else { return }
     if connection.at <= pauses[kill].line.at + Slack.step { pauses[kill].databases.insert(database) }
   }
 

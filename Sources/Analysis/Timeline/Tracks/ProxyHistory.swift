@@ -34,7 +34,7 @@ public struct ProxyHistory: Sendable {
   public let readBackends: Set<String>
   /// Backends whose servers are no members, although those of other backends are: the proxy serves other programs, too.
   private let foreignBackends: Set<String>
-  /// These, and backends whose names say that they lead to another program.
+  /// `foreignBackends`, and backends whose names say that they lead to another program.
   private let otherBackends: Set<String>
   /// The last line in which each backend marks a server UP.
   private let lastUps: [String: Occurrence]
@@ -51,7 +51,7 @@ public struct ProxyHistory: Sendable {
     let own = Set(all.filter { $0.member != nil }.map(\.backend))
     foreignBackends = own.isEmpty ? [] : Set(all.map(\.backend)).subtracting(own)
     let losses = occurrences.of(.proxyNoServer, .proxyServerDown)
-    // A quiet cluster's own backend is in no line; another program's is left out, but stays a notable line.
+    // A healthy cluster's own backend may be in no line, so other programs' backends are also recognized by name.
     var servers = Dictionary(grouping: all, by: \.backend).mapValues { Set($0.map(\.server)) }
     for backend in losses.compactMap({ $0[.backend] }) where servers[backend] == nil { servers[backend] = [""] }
     let named = servers.filter { backend, names in names.contains { Self.isOfOtherProgram(backend, server: $0) } }
@@ -59,14 +59,12 @@ public struct ProxyHistory: Sendable {
     otherBackends = others
     transitions = all.filter { !others.contains($0.backend) }
     lastUps = Dictionary(transitions.filter(\.isUp).map { ($0.backend, $0.by) }) { _, later in later }
-    readBackends = BackendRoles(occurrences: occurrences, transitions: transitions, timing: timing).forReads
-      .union(undated.readBackends)
-      .subtracting(directory.configuration.backends.keys).union(
-        directory.configuration.backends.filter { !$0.value }.keys
-      )
-    let writeBackends = Set(losses.compactMap { $0[.backend] }).subtracting(others.union(readBackends)).filter {
-      !Self.isForReads($0)
-    }
+    let configured = directory.configuration.backends
+    let observed = BackendRoles(occurrences: occurrences, transitions: transitions, timing: timing).forReads
+    let configuredForReads = configured.filter { !$0.value }.keys
+    readBackends = observed.union(undated.readBackends).subtracting(configured.keys).union(configuredForReads)
+    let candidates = Set(losses.compactMap { $0[.backend] }).subtracting(others.union(readBackends))
+    let writeBackends = candidates.filter { !Self.isForReads($0) }
     isHeard = occurrences.contains(.proxyStarting, .proxyServerUp, .proxyServerDown, .proxyConnected)
     checks = occurrences.of(.proxyCheckFailed, .proxyCheckSucceeded).map { ($0.kind == .proxyCheckSucceeded, $0) }
     starts = occurrences.of(.proxyStarting)
@@ -82,7 +80,7 @@ public struct ProxyHistory: Sendable {
 
   /// Merges a change that is printed twice within two seconds, and keeps the line with a time of its own.
   ///
-  /// A server that is UP only until its first check was never of use.
+  /// An UP without a check is dropped if the first check marks the server DOWN again.
   private static func transitions(_ occurrences: Occurrences, _ directory: MemberDirectory) -> [ProxyTransition] {
     var transitions: [ProxyTransition] = []
     var latest: [[String]: Int] = [:]
@@ -97,10 +95,10 @@ public struct ProxyHistory: Sendable {
         isUp: line.kind != .proxyServerDown,
         by: line
       )
-      if let twin = latest[[backend, server]], transitions[twin].isUp == transition.isUp,
-        line.at.seconds(since: transitions[twin].at) <= Slack.step
+      if let previous = latest[[backend, server]], transitions[previous].isUp == transition.isUp,
+        line.at.seconds(since: transitions[previous].at) <= Slack.step
       {
-        if !transitions[twin].by.hasOwnTime, line.hasOwnTime { transitions[twin] = transition }
+        if !transitions[previous].by.hasOwnTime, line.hasOwnTime { transitions[previous] = transition }
       } else {
         if let up = latest[[backend, server]], transitions[up].by.isUpWithoutCheck, !transition.isUp,
           line.reason == .check, line.at < transitions[up].at + ProxyTime.checks
@@ -135,7 +133,7 @@ public struct ProxyHistory: Sendable {
   /// Whether a line is about a backend that does not lead to the cluster.
   public func isForeign(_ line: Occurrence) -> Bool { line[.backend].map(foreignBackends.contains) ?? false }
 
-  /// Whether that is so, or the names in the line suggest it.
+  /// Whether `isForeign` holds, or the backend's names suggest another program.
   public func seemsForeign(_ line: Occurrence) -> Bool { line[.backend].map(otherBackends.contains) ?? false }
 
   /// Whether a server of a session's backend was marked UP, or the proxy started, after the session began.
@@ -165,8 +163,7 @@ public struct ProxyHistory: Sendable {
   /// The first time in the window that a backend for reads marks a member UP because its agent answered.
   public func firstUp(asReplica member: String, in window: Window) -> ProxyTransition? {
     transitions.within(window).first {
-      $0.isUp && $0.member == member && readBackends.contains($0.backend)
-        && $0.by.shows(.checkAsked)
+      $0.isUp && $0.member == member && readBackends.contains($0.backend) && $0.by.shows(.checkAsked)
     }
   }
 
@@ -179,8 +176,8 @@ public struct ProxyHistory: Sendable {
   package func hasRouted(besides leader: String, in window: Window) -> Bool {
     let writers = transitions.within(window).filter { $0.by.event.confirmsRole && !readBackends.contains($0.backend) }
     return writers.contains { check in
-      check.member != nil && check.member != leader
-        && (Self.isForWrites(check.backend) || check.by.integer(.active) == 1)
+      guard let member = check.member, member != leader else { return false }
+      return Self.isForWrites(check.backend) || check.by.integer(.active) == 1
     }
   }
 
@@ -199,7 +196,7 @@ public struct ProxyHistory: Sendable {
   /// Whether the name of a backend says that it is for the primary.
   static func isForWrites(_ backend: String) -> Bool { lastRole(in: backend).map(wordsForWrites.contains) ?? false }
 
-  /// The word that says that a backend is for replicas; of several roles the last counts, as in `read_write` or `standby-site-primary`.
+  /// The word that marks a backend as one for replicas; the last role in a name counts, as in `read_write`.
   public static func wordForReads(in backend: String) -> String? {
     lastRole(in: backend).flatMap { wordsForReads.contains($0) ? $0 : nil }
   }
@@ -216,7 +213,7 @@ public struct ProxyHistory: Sendable {
     return words.last { wordsForReads.contains($0) || wordsForWrites.contains($0) }
   }
 
-  /// Each span ends when a server is UP; a started proxy takes all its servers for UP until it has checked them.
+  /// Each span ends when a server is UP or the proxy starts: HAProxy treats servers as UP until their first check.
   private static func spansWithoutServer(
     _ losses: [Occurrence],
     _ transitions: [ProxyTransition],
@@ -274,10 +271,11 @@ public struct ProxyHistory: Sendable {
       guard seen.insert(["\(loss.source.index)", loss[.backend]]).inserted else { return false }
       let later = ups[loss[.backend], default: []].within(Window(from: loss.at, to: nil))
       // A log that begins later may be the same proxy's next file, or that of the pod that replaced it.
-      return later.allSatisfy {
+      let areUpsOfOtherProxies = later.allSatisfy {
         $0.source != loss.source && firstLines[$0.source].map { $0 <= loss.at + ProxyTime.checks } == true
       }
-        && !occurrences.of(.proxyStarting).after(index: loss.index).contains { $0.source == loss.source }
+      guard areUpsOfOtherProxies else { return false }
+      return !occurrences.of(.proxyStarting).after(index: loss.index).contains { $0.source == loss.source }
     }
   }
 }
@@ -295,8 +293,8 @@ extension Event {
 
   /// Whether a proxy has no server left in the line's backend.
   var emptiesBackend: Bool {
-    kind == .proxyNoServer
-      || kind == .proxyServerDown && fields.integer(.active) == 0 && (fields.integer(.backup) ?? 0) == 0
+    guard kind == .proxyServerDown else { return kind == .proxyNoServer }
+    return fields.integer(.active) == 0 && (fields.integer(.backup) ?? 0) == 0
   }
 }
 

@@ -1,8 +1,8 @@
 import Model
 
-/// Tells a new start of HAProxy, which ends all its sessions, from a reload; both log `New worker (8) forked`.
+/// Distinguishes a restart of HAProxy, which ends all sessions, from a reload; both log `New worker (864) forked`.
 enum ProxyStarts {
-  /// The lines of one reload are no further apart.
+  /// The maximum distance between the lines of one reload, in lines.
   private static let reach = 50
 
   /// `lines` are those of one proxy, in the order in which it wrote them.
@@ -23,7 +23,8 @@ enum ProxyStarts {
       let reusesProcessID = worker.flatMap { worker in lastWorker.map { worker <= $0 } } ?? false
       // Without the earlier start, only the old worker's "Proxy … stopped" would show a reload.
       let near = lines[max(0, place - reach)..<min(lines.count, place + reach)]
-      let lacksReload = worker != nil && lastWorker == nil && hasWorked && !near.contains { $0.kind == .proxyStopping }
+      let lacksEarlierStart = worker != nil && lastWorker == nil && hasWorked
+      let lacksReload = lacksEarlierStart && !near.contains { $0.kind == .proxyStopping }
       if hasExited || reusesProcessID || lacksReload { restarts.append(line) }
       lastWorker = hasExited ? worker : worker ?? lastWorker
       hasExited = false

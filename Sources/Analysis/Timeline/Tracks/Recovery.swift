@@ -3,7 +3,6 @@ package import Model
 
 /// How far a member's repair, start or restore has got.
 extension ClusterTracks {
-
   /// The line in which the restore of a backup fails: it misses its target, or gets no WAL from the archive.
   public func failedRestore(on subject: String?, in span: Window) -> Occurrence? {
     let failure = log.occurrences.of(.serverStartFailed, member: subject, in: span).last {
@@ -13,8 +12,8 @@ extension ClusterTracks {
     // A standby takes its data from a leader, and a segment that was fetched may well be damaged.
     let others: [EventKind] = [.recoveryStandbyEntered, .rewindSucceeded, .cloneSucceeded, .recoveryRestored]
     let before = Window(from: span.from, to: failure.at)
-    let isOther = log.occurrences.contains(others, member: failure.member, in: before)
-    return leadership.terms.isEmpty && !isOther ? failure : nil
+    let hasOtherOrigin = log.occurrences.contains(others, member: failure.member, in: before)
+    return leadership.terms.isEmpty && !hasOtherOrigin ? failure : nil
   }
 
   /// The beginning of a copy to a member that had been running, if nobody had removed its data or asked for new ones.
@@ -24,13 +23,8 @@ extension ClusterTracks {
     let isOrdered =
       log.occurrences.contains(.cloneDataRemoved, .cloneFailed, member: member, in: before)
       || first(.reinitOrder, in: before) != nil
-    let hasRun = log.occurrences.contains(
-      .replicationStreaming,
-      .serverReadyReadOnly,
-      .agentHeartbeat,
-      member: member,
-      in: before
-    )
+    let signsOfRunning: [EventKind] = [.replicationStreaming, .serverReadyReadOnly, .agentHeartbeat]
+    let hasRun = log.occurrences.contains(signsOfRunning, member: member, in: before)
     return hasRun && !isOrdered ? copy : nil
   }
 
@@ -41,7 +35,7 @@ extension ClusterTracks {
     // During a long pause of the log, the server may have been up.
     let pauses = zip([span.from] + signs.map(\.at), signs).map { $1.at.seconds(since: $0) }
     let shown = pauses.filter { $0 < Timing.longestRecovery }.reduce(0, +)
-    guard let last = signs.last, shown >= Timing.longestRecovery, !isMoving(signs) else { return nil }
+    guard let last = signs.last, shown >= Timing.longestRecovery, !isRedoAdvancing(signs) else { return nil }
     let restored = log.occurrences.of(.recoveryRestored, member: member, in: span.window)
     let newest = restored.max { $0.segment ?? "" < $1.segment ?? "" }
     if let newest, last.at.seconds(since: newest.at) < Timing.longestRecovery { return nil }
@@ -49,7 +43,7 @@ extension ClusterTracks {
   }
 
   /// Whether redo reported new positions until the end.
-  private func isMoving(_ signs: [Occurrence]) -> Bool {
+  private func isRedoAdvancing(_ signs: [Occurrence]) -> Bool {
     let positions = signs.filter { $0.kind == .recoveryProgress && $0.lsn(.lsn) != nil }
     guard let last = positions.last, let end = signs.last, end.at.seconds(since: last.at) < Timing.longestRecovery
     else { return false }
@@ -88,7 +82,9 @@ extension ClusterTracks {
     }
   }
 
-  /// The answer that makes a candidate seem to lag: Patroni counts the WAL position of a primary as zero.
+  /// The answer of a primary that caused Patroni's `Member pg2 exceeds maximum replication lag`.
+  ///
+  /// Patroni counts the WAL position of a primary as zero.
   public func primaryAnswer(behind line: Occurrence) -> Occurrence? {
     guard line.kind == .candidatePeerRefused, line.reason == .lag else { return nil }
     let round = Window(from: line.at - Slack.peer, to: line.at)
@@ -98,7 +94,7 @@ extension ClusterTracks {
     return answer?.statedRole == .leader ? answer : nil
   }
 
-  /// The last commit of a primary that its successor had replayed; nil if that does not say.
+  /// The last commit of a primary that its successor had replayed; nil if the successor's log does not show it.
   package func lastCommit(of member: String, replacedAt takeover: Instant) -> (at: Instant, by: Occurrence)? {
     let promotion = Window(from: takeover - Slack.step, to: takeover + timing.failover)
     guard let line = first(.lastCommit, of: leadership.leader(at: takeover), in: promotion), line.member != member,

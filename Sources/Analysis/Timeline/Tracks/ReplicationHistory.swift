@@ -6,13 +6,13 @@ public struct ReplicationHistory: Sendable {
   /// Spans of streaming, without those that ended within ten seconds.
   public let streams: [Window]
   let track: Track<ReplicationState>
-  /// The lines that show it broken, in time order.
+  /// The lines that show replication broken, in time order.
   let breaks: [Occurrence]
 
   init(of member: String, in occurrences: Occurrences, coverage: LogCoverage) {
     let lines = occurrences.list(ofMember: member)
-    let heard = coverage.end(of: lines.last { $0.role == .server })
-    track = Track(lines, lifetime: { _ in .lasts(until: heard) }, claim: Claim.of)
+    let heardUntil = coverage.end(of: lines.last { $0.role == .server })
+    track = Track(lines, lifetime: { _ in .lasts(until: heardUntil) }, claim: Claim.of)
     breaks = lines.filter { line in
       let state = Claim<ReplicationState>.of(line)?.state
       return state == .broken || state == .diverged || state == .idle && line.kind == .runtimeExited
@@ -20,7 +20,7 @@ public struct ReplicationHistory: Sendable {
     streams = Self.lasting(track.spans, logEnd: occurrences.all.last?.at)
   }
 
-  /// Leaves out streams that ended at once, and one at the end of the log that only follows such streams of its timeline.
+  /// Omits streams that ended at once, and a recent last stream that retries a failed one on the same timeline.
   private static func lasting(_ spans: [StateSpan<ReplicationState>], logEnd: Instant?) -> [Window] {
     var lastFailed = false
     var lastTimeline: String?
@@ -29,9 +29,8 @@ public struct ReplicationHistory: Sendable {
       let isShort = stream.seconds.map { $0 < ServerTime.streamTrial } ?? false
       let timeline = spans[index].began?[.timeline]
       let isSameAttempt = exchange(&lastTimeline, with: timeline) == timeline
-      let isUnproven =
-        lastFailed && isSameAttempt && stream.to == nil
-        && (logEnd ?? stream.from).seconds(since: stream.from) < ServerTime.streamTrial
+      let isRecent = (logEnd ?? stream.from).seconds(since: stream.from) < ServerTime.streamTrial
+      let isUnproven = lastFailed && isSameAttempt && stream.to == nil && isRecent
       // A stream that the upstream ends regularly, as at the end of a timeline, or an operator, has not failed.
       let isRegular = [.replicationTerminated, .serverShutdownRequested].contains(pause.first?.began?.kind)
       lastFailed = isShort && (!isRegular || pause.last?.state == .diverged)
@@ -39,23 +38,21 @@ public struct ReplicationHistory: Sendable {
     }
   }
 
-  /// When it first got WAL again after an instant: by a stream that did not end at once, or from the archive.
+  /// When the standby first received WAL after an instant: from a stream that lasted, or from the archive.
   public func lastingStream(after instant: Instant) -> Instant? {
     streams[streams.partitioningIndex { $0.from >= instant }...].first?.from
       ?? track.spans.last.flatMap { $0.state == .restoring && $0.from >= instant ? $0.from : nil }
   }
 
   /// Whether the member streams at the end of the log.
-  public var isStreamingAtEnd: Bool {
-    streams.last.map { $0.to == nil } ?? false
-  }
+  public var isStreamingAtEnd: Bool { streams.last.map { $0.to == nil } ?? false }
 
-  /// The last complaint of its server.
+  /// The last line in which the standby's server reports a replication failure.
   public var lastBreak: Occurrence? { breaks.last { $0.kind != .runtimeExited } }
 }
 
 extension ClusterTracks {
-  /// Where the new primary stopped or its stream broke, and a line in which the old one still worked well after that.
+  /// The line in which the later primary stopped replicating, and a line that shows the old primary working after it.
   package func unreplicatedLead(before change: LeadershipChange) -> (broken: Occurrence, work: Occurrence)? {
     let (old, new) = (change.oldPrimary, change.newPrimary)
     let stream = replication[new]?.track.spans.last(upTo: change.faultAt).flatMap {
@@ -91,8 +88,9 @@ extension ClusterTracks {
   /// The last synchronous standbys that the leader named before it was lost.
   public func synchronousStandbys(upTo loss: Instant) -> [String]? {
     let last = log.occurrences.last(.replicationSyncChanged, in: .upTo(loss))
-    if let last, last.reason == .removed || last.reason == .narrowed && last[.members] == nil { return [] }
-    guard let last, last.reason != .disabled, let members = last[.members] else { return nil }
+    guard let last, last.reason != .disabled else { return nil }
+    if last.reason == .removed { return [] }
+    guard let members = last[.members] else { return last.reason == .narrowed ? [] : nil }
     let names = members.split { ", '\"[]".contains($0) }.map(String.init)
     return names.isEmpty || names == ["*"] ? nil : names
   }

@@ -14,17 +14,17 @@ public struct ServerHistory: Sendable {
   init(of member: String, in occurrences: Occurrences, agent: AgentHistory, coverage: LogCoverage, from start: Instant)
   {
     let all = occurrences.list(ofMember: member)
-    // Output of a tool in the agent's log has no time of its own and is no server log.
-    // Nor does a log with nothing but such errors show when the server starts or is promoted.
-    var others: Set<EventKind> = [
+    // Output of a tool in the agent's log has no time of its own, and does not count as a server log.
+    // Neither does a log with only these kinds, because it does not show when the server starts or is promoted.
+    var inconclusive: Set<EventKind> = [
       .serverProbed, .serverEndedSession, .timelineDiverged, .replicationWALMissing, .recoveryRestored,
       .faultAuthentication, .replicationAhead, .timelineEnded,
     ]
     // A start that fails before the logging collector runs is printed in the agent's log.
-    if occurrences.contains(.serverLaunched, member: member) { others.insert(.serverStartFailed) }
-    let hasServerLog = all.contains { $0.role == .server && $0.event.isRecord && !others.contains($0.kind) }
-    let isOwnWitness =
-      hasServerLog && !coverage.routine.isSearchResult || occurrences.contains(.serverReadyReadOnly, member: member)
+    if occurrences.contains(.serverLaunched, member: member) { inconclusive.insert(.serverStartFailed) }
+    let hasServerLog = all.contains { $0.role == .server && $0.event.isRecord && !inconclusive.contains($0.kind) }
+    let hasWholeLog = hasServerLog && !coverage.routine.isSearchResult
+    let logsOwnState = hasWholeLog || occurrences.contains(.serverReadyReadOnly, member: member)
     // A server's own file may begin late, as after a rotation or a rewind; until then its agent stands in.
     let firstRecord = all.first { $0.role == .server && $0.event.isRecord && $0.hasOwnTime }
     let heardFrom = firstRecord.flatMap { $0.source != agent.signs.first?.source ? $0.at - PatroniDefaults.ttl : nil }
@@ -50,9 +50,9 @@ public struct ServerHistory: Sendable {
     func claim(_ line: Occurrence) -> Claim<ServerState>? {
       if line.isStreaming, hasSteppedDown(before: line) { return .found(.recovery, over: [.down, .primary]) }
       if line.role == .agent, isOfStartingAgent(line) { return nil }
-      // The line with which a promotion ends has none of the words that people search for.
-      return coverage.routine.isSearchResult && line.kind == .timelineSelected
-        ? .becomes(.primary) : .of(line, hasServerLog: isOwnWitness && isInServerLog(line))
+      // A search for trouble omits the line that ends a promotion, so `selected new timeline ID: 2` stands in.
+      if coverage.routine.isSearchResult, line.kind == .timelineSelected { return .becomes(.primary) }
+      return .of(line, hasServerLog: logsOwnState && isInServerLog(line))
     }
     let lines = ServerLines(among: all, agent: agent).lines
     let before = lines.first { claim($0)?.replaces(nil) == true }.flatMap { first in
@@ -61,13 +61,13 @@ public struct ServerHistory: Sendable {
         $0 != claim(first)?.state || first.kind == .agentHeartbeat ? (first, $0) : nil
       }
     }
-    let heard = coverage.end(of: all.last(where: \.isWrittenByMember))
+    let heardUntil = coverage.end(of: all.last(where: \.isWrittenByMember))
     // PostgreSQL alone may log nothing for days, but does not start again without a line.
     let pause = agent.isRegular || !hasServerLog ? agent.pace.silence : .infinity
     track = Track(
       Array(lines.after(index: (before?.0.index ?? 0) - 1)),
       after: before.map { ServerSpan(state: $0.1, from: start) },
-      lifetime: { $0 == .down ? .lasts(until: heard) : .bridges(pause) },
+      lifetime: { $0 == .down ? .lasts(until: heardUntil) : .bridges(pause) },
       claim: claim
     )
     self.hasServerLog = hasServerLog
@@ -94,13 +94,12 @@ public struct ServerHistory: Sendable {
   /// The state before the member's first line, as far as that line proves it.
   private static func stateFound(by line: Occurrence, among all: [Occurrence]) -> ServerState? {
     guard let before = line.factsBefore else { return nil }
-    let isLeading = before.leads == true && before.writes == nil
-    if before.writes == true || isLeading && line.kind != .leaderAcquired { return .primary }
+    let hadLock = before.leads == true && before.writes == nil && line.kind != .leaderAcquired
+    if before.writes == true || hadLock { return .primary }
     // A server that crashes and recovers in place has the same role as before.
     let crashes: Set<EventKind> = [
       .serverBackendCrashed, .serverResettingSessions, .serverReinitializing, .serverWasInterrupted,
-      .serverCrashRecovery,
-      .serverEndedSession,
+      .serverCrashRecovery, .serverEndedSession,
     ]
     if line.kind == .serverShutdownRequested {
       // A server that accepts writes after its next start, without a promotion, was a primary, as was one that is demoted.
@@ -135,7 +134,6 @@ public struct ServerHistory: Sendable {
     default: return nil
     }
   }
-
 }
 
 extension ClusterTracks {

@@ -3,10 +3,10 @@ package import Model
 
 /// The end of all members by one order or one event, as with `docker compose stop`.
 ///
-/// It is a boundary: what was open ends here, and afterwards the cluster needs the evidence of a first start.
+/// Open incidents end here, and afterwards the cluster needs the same evidence as at its first start.
 package struct StackStop: Hashable, Sendable, Timed {
   package let at: Instant
-  /// Each member's stop or else its next start, and last a line of the DCS if that ended, too.
+  /// For each member its stop, or else its next start; then a line of the DCS, if the DCS stopped too.
   let evidence: [Occurrence]
 
   /// Whether no member has a line about it, and only the ends of the programs around them suggest it.
@@ -28,8 +28,8 @@ struct StackStopFinder {
   private struct End {
     /// When the others may have been stopped by the same order.
     let time: Window
-    /// Nil without a new start.
-    let back: Instant?
+    /// The member's next start; nil if there is none.
+    let nextStart: Instant?
     let by: Occurrence
   }
 
@@ -46,8 +46,8 @@ struct StackStopFinder {
       let ends = endsOfAll(near: instant)
       guard let stop = stop(with: ends, near: instant) else { continue }
       stops.append(stop)
-      guard let back = ends.compactMap(\.back).min() else { return stops }
-      restarted = max(back, ends.map(\.time.from).max() ?? back)
+      guard let nextStart = ends.compactMap(\.nextStart).min() else { return stops }
+      restarted = max(nextStart, ends.map(\.time.from).max() ?? nextStart)
     }
     return stops + [unloggedStop(after: restarted)].compacted()
   }
@@ -64,7 +64,7 @@ struct StackStopFinder {
     }
   }
 
-  /// Empty if a member has gone on; one that was down already has no end.
+  /// Empty if a member kept running; a member that was already down contributes no end.
   private func endsOfAll(near instant: Instant) -> [End] {
     var ends: [End] = []
     for member in members {
@@ -80,14 +80,12 @@ struct StackStopFinder {
   /// Two members may also fail by chance, so the DCS has to end with them, or both have to stop or start at once.
   private func stop(with ends: [End], near instant: Instant) -> StackStop? {
     guard let moment = ends.map(\.time.from).max() else { return nil }
-    let areTogether = ends.allSatisfy { end in end.time.contains(moment) && end.back.map { $0 > moment } != false }
+    let areTogether = ends.allSatisfy { end in end.time.contains(moment) && end.nextStart.map { $0 > moment } != false }
     guard areTogether, !hadLeaderFailed(before: moment, since: instant) else { return nil }
     let lines = ends.map(\.by).sorted { $0.index < $1.index }
     let at = min(moment, lines[0].at)
-    let meanwhile = Window(
-      from: moment - RuntimeTime.stopGrace,
-      to: (ends.compactMap(\.back).max() ?? moment) + timing.ttl
-    )
+    let lastStart = ends.compactMap(\.nextStart).max() ?? moment
+    let meanwhile = Window(from: moment - RuntimeTime.stopGrace, to: lastStart + timing.ttl)
     let ofStore = occurrences.of(.dcsStopping, .dcsStarting, in: meanwhile)
     if !ofStore.isEmpty, store.storeSources.isSubset(of: ofStore.map(\.source)) {
       return StackStop(at: at, evidence: lines + ofStore.prefix(1))
@@ -109,12 +107,12 @@ struct StackStopFinder {
     let start = Self.startKinds.compactMap { occurrences.first($0, member: member, in: later) }.min { $0.at < $1.at }
     let round = agents[member]?.lastRound(in: start.map { .upTo($0.at) } ?? .always)
     if let stop {
-      let hasGoneOn = round.map { $0.at > stop.at + Slack.step } == true
+      let keptRunning = round.map { $0.at > stop.at + Slack.step } == true
       let time = Window(from: stop.at, to: stop.at + RuntimeTime.stopGrace)
-      return hasGoneOn ? nil : End(time: time, back: start?.at, by: stop)
+      return keptRunning ? nil : End(time: time, nextStart: start?.at, by: stop)
     }
     guard let start, let round, near.contains(round.at) else { return nil }
-    return End(time: Window(from: round.at, to: round.at + timing.round + Slack.step), back: start.at, by: start)
+    return End(time: Window(from: round.at, to: round.at + timing.round + Slack.step), nextStart: start.at, by: start)
   }
 
   /// Whether a member's Patroni had fallen silent long before an instant, and is next heard with a start, if at all.
@@ -128,10 +126,9 @@ struct StackStopFinder {
       || occurrences.contains(Self.startKinds, member: member, in: firstLines)
   }
 
-  /// Patroni does not log its own end, and PostgreSQL may log into files.
+  /// A stop that only the DCS and a proxy or pooler log, while no member complains about the DCS.
   ///
-  /// The log then ends with the stops of the DCS
-  /// and of a proxy or a pooler, and no member complains about the DCS.
+  /// Patroni does not log its own end, and PostgreSQL may log into files.
   private func unloggedStop(after restart: Instant) -> StackStop? {
     let lost = store.lostMembers.map(\.by).filter { $0.kind == .dcsStopping }
     guard isOfCompose, let storeEnd = lost.last, storeEnd.at > restart, store.storeSources == Set(lost.map(\.source))

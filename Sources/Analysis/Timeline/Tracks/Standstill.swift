@@ -15,7 +15,7 @@ public struct Standstill {
     silence = Window(from: last.at, to: end)
   }
 
-  /// One that let a leader's lock expire; nil if any line shows trouble with the DCS.
+  /// The standstill that let a leader's lock expire; nil if any line shows trouble with the DCS.
   init?(before failure: Occurrence, in occurrences: Occurrences, timing: Timing) {
     guard let member = failure.member, !occurrences.hasStoreTrouble(around: failure.at),
       let beat = occurrences.last(.agentHeartbeat, member: member, in: .upTo(failure.at))
@@ -23,17 +23,17 @@ public struct Standstill {
     let round = occurrences.list(ofMember: member).after(index: beat.index).prefix { $0.index < failure.index }
     // A line without a time of its own has that of the line before it.
     let lines = [beat] + round.filter { $0.role == .agent && $0.hasOwnTime } + [failure]
-    let gap = lines.adjacentPairs().first { last, next in
-      (min(timing.ttl - Slack.report, Self.longest)...Self.longest).contains(next.at.seconds(since: last.at))
-        && next.folded == nil
-    }
+    let lengths = min(timing.ttl - Slack.report, Self.longest)...Self.longest
+    let gap = lines.adjacentPairs().first { lengths.contains($1.at.seconds(since: $0.at)) && $1.folded == nil }
     guard let (last, next) = gap else { return nil }
     (self.last, silence) = (last, Window(from: last.at, to: next.at))
   }
 }
 
 extension ClusterTracks {
-  /// The pauses after a heartbeat at whose end the agent notices that its round is late, or its server a dead stream.
+  /// The pauses after a heartbeat that end with a late round of Patroni or a timeout of the WAL receiver.
+  ///
+  /// Patroni logs a late round as `Loop time exceeded, rescheduling immediately.`
   package func standstills(of member: String) -> [Standstill] {
     guard let agent = agents[member], agent.isRegular else { return [] }
     return log.occurrences.of([.agentSlow, .replicationReceiverStopped], member: member).compactMap { late in
@@ -47,7 +47,7 @@ extension ClusterTracks {
     }
   }
 
-  /// The pause of a standby's agent that ends just as its server finds that the stream has timed out.
+  /// The pause of a standby's agent that ends with PostgreSQL's `terminating walreceiver due to timeout`.
   func standstill(endedBy failure: Occurrence) -> Standstill? {
     guard failure.kind == .replicationReceiverStopped, failure.reason == .timeout, failure.hasOwnTime,
       let agent = failure.member.flatMap({ agents[$0] }), agent.isRegular

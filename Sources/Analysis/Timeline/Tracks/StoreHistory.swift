@@ -42,15 +42,15 @@ public struct StoreHistory: Sendable {
     let reported = Self.losses(occurrences, storeSources: storeSources, sources: sources).map(loss)
     let witnessed = witnesses.losses.map(loss).filter { loss in
       !reported.contains { other in
-        let isOther = other.name != loss.name && logs[loss.name] != nil && logs[other.name] != nil
-        return !isOther && abs(other.by.at.seconds(since: loss.by.at)) <= StoreTime.lossNoticed
-          || other.name == loss.name && other.window.contains(loss.by.at)
+        if other.name == loss.name, other.window.contains(loss.by.at) { return true }
+        let isOtherMember = other.name != loss.name && logs[loss.name] != nil && logs[other.name] != nil
+        return !isOtherMember && abs(other.by.at.seconds(since: loss.by.at)) <= StoreTime.lossNoticed
       }
     }
     absences = (reported + witnessed).sorted { $0.by.index < $1.by.index }
     members = DCSMembers(logs: logs, losses: absences)
     singleMember = Self.singleMember(occurrences, storeSources: storeSources)
-    let size = singleMember == nil ? max(3, logs.count, witnesses.peers) : 1
+    let size = singleMember == nil ? max(3, logs.count, witnesses.peerCount) : 1
     withoutQuorum = Self.withoutQuorum(occurrences, lacking: members.withoutMajority(of: size), unreachable)
     names = contents.reduce(into: Set()) { $0.formUnion($1.stores) }
     name = names.isEmpty ? nil : occurrences.all.first { $0.role == .dcs }?.component.name
@@ -75,9 +75,9 @@ public struct StoreHistory: Sendable {
     let first = lines.prefix(20) + lines.filter { $0.kind == .dcsReconnected }.prefix(1)
     let mentioned = names.filter { trait, _ in first.contains { $0.shows(trait) } }
     let byPort = lines.last { $0[.store] != nil }?[.store]
+    if let name = mentioned.only?.value ?? byPort { return name }
     // The Kubernetes API passes on the errors of its own etcd, so these count last.
-    return mentioned.only?.value ?? byPort
-      ?? (mentioned.isEmpty && first.contains { $0.shows(.storeAnswered) } ? "etcd" : nil)
+    return mentioned.isEmpty && first.contains { $0.shows(.storeAnswered) } ? "etcd" : nil
   }
 
   /// The first line about each loss of a member.
@@ -111,11 +111,11 @@ public struct StoreHistory: Sendable {
     let names = Set(storeSources.compactMap { sources[$0]?.name })
     var last: [String: Instant] = [:]
     return occurrences.of(.runtimeExited, .runtimeStateChanged, .dcsStopping, .faultOther).filter { loss in
-      if loss.kind == .faultOther, !loss.isEndOfStore { return false }
+      if loss.kind == .faultOther, !loss.endsDCSMember { return false }
       let host = sources[loss.source]?.name ?? ""
       let name = loss[.name] ?? host
       if loss.kind == .runtimeStateChanged, loss.state != .stopped { return false }
-      guard loss.isEndOfStore || names.contains(name) || isStoreName(name) else { return false }
+      guard loss.endsDCSMember || names.contains(name) || isStoreName(name) else { return false }
       let key = storePrograms.contains(name) ? host : name
       defer { last[key] = loss.at }
       return last[key].map { loss.at.seconds(since: $0) > StoreTime.lossNoticed } ?? true
@@ -144,8 +144,7 @@ public struct StoreHistory: Sendable {
     unreachable.filter { $0.member == member && $0.window.overlaps(window) }
   }
 
-  /// A member's failures form one span until a heartbeat, a renewed or taken lock, or a record that it has read there ends
-  /// it.
+  /// Joins a member's failures into one span, which ends with the next line that shows a successful use of the DCS.
   private static func unreachableSpans(_ occurrences: Occurrences, _ timing: Timing) -> [Unreachable] {
     var spans: [Unreachable] = []
     var open: [String: Int] = [:]
@@ -163,7 +162,7 @@ public struct StoreHistory: Sendable {
       switch occurrence.kind {
       // A server compares its data with another server's, an agent with the record in the DCS.
       case .faultSystemIDMismatch where occurrence.role != .agent: continue
-      // Only a leader that names what it is doing has just renewed its lock.
+      // A demotion shows a renewed lock only if the line names the leader's action.
       case .leaderDemoting where occurrence.action == nil: continue
       case .dcsUnreachable, .leaderRenewFailed, .dcsFailsafe:
         if let index = open[member] {
@@ -179,22 +178,17 @@ public struct StoreHistory: Sendable {
       }
     }
     for index in open.values
-    where !hasFallenQuiet(spans[index], occurrences, timing) && !hasMovedOn(spans[index], occurrences, timing) {
+    where !hasStoppedWarning(spans[index], occurrences, timing) && !hasSwitchedServer(spans[index], occurrences, timing)
+    {
       spans[index].window.to = nil
     }
     return spans
   }
 
-  /// Whether an agent has just gone on with another server, after one failed request or after the wait at its start.
-  private static func hasMovedOn(_ span: Unreachable, _ occurrences: Occurrences, _ timing: Timing) -> Bool {
-    let lines = occurrences.of(
-      .dcsUnreachable,
-      .leaderRenewFailed,
-      .dcsFailsafe,
-      .dcsReconnected,
-      member: span.member,
-      in: span.window
-    )
+  /// Whether an agent has just switched to another DCS server, after one failed request or the wait at its start.
+  private static func hasSwitchedServer(_ span: Unreachable, _ occurrences: Occurrences, _ timing: Timing) -> Bool {
+    let kinds: [EventKind] = [.dcsUnreachable, .leaderRenewFailed, .dcsFailsafe, .dcsReconnected]
+    let lines = occurrences.of(kinds, member: span.member, in: span.window)
     guard let last = lines.last, last.kind == .dcsReconnected, let end = occurrences.all.last?.at else { return false }
     guard let beat = occurrences.last(.agentHeartbeat, member: span.member) else {
       return occurrences.contains(.bootstrapStarted, in: span.window.widened(bySeconds: timing.round))
@@ -203,28 +197,29 @@ public struct StoreHistory: Sendable {
   }
 
   /// An agent that logs only warnings repeats its failure in every round, and does not say when the DCS is back.
-  private static func hasFallenQuiet(_ span: Unreachable, _ occurrences: Occurrences, _ timing: Timing) -> Bool {
+  private static func hasStoppedWarning(_ span: Unreachable, _ occurrences: Occurrences, _ timing: Timing) -> Bool {
     let lines = occurrences.list(ofMember: span.member)
     guard let failure = span.window.to, !lines.contains(where: { $0.role == .agent && $0.isVerbose })
     else { return false }
     return lines.contains { $0.source == span.by.source && $0.at.seconds(since: failure) > timing.ttl }
   }
 
-  /// What the DCS says itself, and the times without a majority in which agents that had been at work could not use it.
+  /// The losses of quorum that the DCS logs, and the times without a majority in which agents could not use it.
   private static func withoutQuorum(
     _ occurrences: Occurrences,
     lacking: [(window: Window, by: Occurrence)],
     _ unreachable: [Unreachable]
   ) -> [(window: Window, by: Occurrence)] {
-    let said = spansWithoutQuorum(occurrences)
+    let logged = spansWithoutQuorum(occurrences)
     let counted = lacking.filter { span in
       // The log may not name all members, and a round that succeeds shows that enough of them run.
-      !occurrences.contains(.agentHeartbeat, in: span.window.widened(bySeconds: -StoreTime.lossNoticed))
-        && occurrences.contains(.agentHeartbeat, in: .upTo(span.window.from))
-        && unreachable.contains { $0.window.overlaps(span.window) }
-        && !said.contains { $0.window.overlaps(span.window) }
+      let inside = span.window.widened(bySeconds: -StoreTime.lossNoticed)
+      guard !occurrences.contains(.agentHeartbeat, in: inside) else { return false }
+      let hadWorked = occurrences.contains(.agentHeartbeat, in: .upTo(span.window.from))
+      guard hadWorked, unreachable.contains(where: { $0.window.overlaps(span.window) }) else { return false }
+      return !logged.contains { $0.window.overlaps(span.window) }
     }
-    return (said + counted).sorted { $0.window.from < $1.window.from }
+    return (logged + counted).sorted { $0.window.from < $1.window.from }
   }
 
   private static func spansWithoutQuorum(_ occurrences: Occurrences) -> [(window: Window, by: Occurrence)] {
@@ -261,7 +256,7 @@ extension ClusterTracks {
 
   /// The loss of the DCS member on a database member's host at about an instant: both went with that host.
   package func lostDCSMember(beside member: String, at instant: Instant) -> LostStoreMember? {
-    // Without its own log, a member may be missed only when its lock runs out.
+    // Without a member's own log, its loss may show only when its lock expires.
     let before = Slack.report + (log.isHeard(member) ? 0 : timing.ttl)
     let near = Window(from: instant - before, to: instant + timing.round + StoreTime.lossNoticed)
     return store.absences.first { near.contains($0.by.at) && log.directory.canonical($0.name) == member }
@@ -269,19 +264,19 @@ extension ClusterTracks {
 
   /// Whether the log of the DCS covers a span and shows that it kept its leader and its members.
   public func isStoreWell(in span: Window) -> Bool {
-    !store.withoutQuorum.contains { $0.window.overlaps(span) } && store.losses(around: span).isEmpty
-      && store.memberStarts(in: span).isEmpty
-      && !coverage.routine.isSearchResult && !coverage.hasCut(in: span)
-      && store.storeSources.contains { source in
-        let times = coverage.times(of: source)
-        // A log that begins in the trouble, as after --tail, lacks the loss of the leader.
-        return times.first ?? log.lastAt <= span.from + Horizon.calm && times.contains(where: span.contains)
-      }
+    let keptQuorum = !store.withoutQuorum.contains { $0.window.overlaps(span) }
+    guard keptQuorum, store.losses(around: span).isEmpty, store.memberStarts(in: span).isEmpty else { return false }
+    guard !coverage.routine.isSearchResult, !coverage.hasCut(in: span) else { return false }
+    return store.storeSources.contains { source in
+      let times = coverage.times(of: source)
+      // A log that begins in the trouble, as after --tail, lacks the loss of the leader.
+      return (times.first ?? log.lastAt) <= span.from + Horizon.calm && times.contains(where: span.contains)
+    }
   }
 
   public func storeFailure(at loss: Occurrence) -> Occurrence? { log.occurrences.storeFailure(at: loss) }
 
-  /// That error as a sentence.
+  /// A sentence that quotes the error with which a lost member of the DCS ended.
   public func lastWords(at loss: Occurrence) -> String? {
     guard let line = storeFailure(at: loss) else { return nil }
     let parts = [line[.text], line[.error]].compactMap(\.self)

@@ -1,16 +1,19 @@
 import Algorithms
 import Model
 
-/// Finds lost members of the DCS that only other members report, who know each other by IDs.
+/// Finds losses of DCS members that only their peers report.
+///
+/// etcd names a peer by its ID: `peer d282ac2ce600c1ce became inactive (message send to peer failed)`.
 struct StoreWitnesses {
   /// Two members must report the loss within this time, in seconds.
-  private static let agreement = 10.0
+  private static let agreementTime = 10.0
 
   private let occurrences: Occurrences
+  /// The lines about each peer, by its ID.
   private let reports: [String: [Occurrence]]
   /// The lines of each member whose log is there.
   private let logs: [String: [Occurrence]]
-  /// By their IDs.
+  /// The members' names by their IDs.
   private(set) var names: [String: String] = [:]
 
   init(_ occurrences: Occurrences, logs: [String: [Occurrence]], directory: MemberDirectory) {
@@ -29,16 +32,17 @@ struct StoreWitnesses {
     let unnamed = logs.filter { !names.values.contains($0.key) }
     for (id, lines) in reports where names[id] == nil {
       let host = lines.firstNonNil { $0.value(of: .dcsUnknownHost) ?? Self.host(in: $0[.address]) }
-      // If every member's log is there, the one that never speaks of an ID has it.
+      // etcd never logs its own ID as a peer's, so with all logs present, the ID belongs to the log that lacks it.
       let silent = unnamed.filter { !$0.value.contains { $0[.peer] == id } }.keys
       let own = logs.keys.sorted().first { MemberPlace.service($0) == host || $0 == host }
       let member = Set(lines.compactMap { $0.value(of: .dcsSilentHost) }).only.flatMap(directory.canonical)
-      names[id] = own ?? (logs.count >= max(3, reports.count) ? silent.only : nil) ?? member ?? host
+      let byElimination = logs.count >= max(3, reports.count) ? silent.only : nil
+      names[id] = own ?? byElimination ?? member ?? host
     }
   }
 
-  /// The number of members that others speak of.
-  var peers: Int { reports.count }
+  /// The number of members that are reported as peers.
+  var peerCount: Int { reports.count }
 
   /// The first line about each loss, in time order.
   var losses: [Occurrence] { reports.values.flatMap(losses(in:)).sorted { $0.index < $1.index } }
@@ -64,16 +68,19 @@ struct StoreWitnesses {
     return losses
   }
 
-  /// A single witness may be cut off itself, unless it goes on missing only this one, whose name or log may be gone.
+  /// Whether a report of a lost peer is confirmed, since the reporting member may itself be the one that is cut off.
+  ///
+  /// A second reporter confirms it, as does the end of the peer's log; without that log, a failed lookup of the peer's
+  /// host name, or lasting reports about this peer alone.
   private func isLoss(_ line: Occurrence, followedBy later: ArraySlice<Occurrence>) -> Bool {
     guard let end = occurrences.all.last?.at, end.seconds(since: line.at) >= StoreTime.lossNoticed else { return false }
     let soon = later.prefix { $0.at.seconds(since: line.at) <= StoreTime.lossNoticed }
     guard !soon.contains(where: { $0.kind == .dcsPeerRestored }) else { return false }
-    if soon.contains(where: { $0.source != line.source && $0.at <= line.at + Self.agreement }) { return true }
+    if soon.contains(where: { $0.source != line.source && $0.at <= line.at + Self.agreementTime }) { return true }
     guard let own = line[.peer].flatMap({ names[$0] }).flatMap({ logs[$0] }) else {
       let isLasting = later.lazy.prefix { $0.kind == .dcsPeerLost }.contains { $0.at >= line.at + Horizon.trouble }
-      return soon.contains { $0.shows(.dcsUnknownHost) }
-        || isLasting && reports.values.count { $0.last?.kind == .dcsPeerLost } <= 1
+      if soon.contains(where: { $0.shows(.dcsUnknownHost) }) { return true }
+      return isLasting && reports.values.count { $0.last?.kind == .dcsPeerLost } <= 1
     }
     return own.first(after: line.at + Slack.stamp).map { $0.kind == .dcsStarting } ?? !soon.isEmpty
   }

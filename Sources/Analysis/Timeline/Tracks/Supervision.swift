@@ -9,8 +9,8 @@ extension ClusterTracks {
 
   /// A program that is named after its member is that member's agent, in whichever file supervisord logs.
   package func supervision(ofAgentOf member: String) -> Supervision? {
-    let isNamesake = Sign(.runtimeExited, .runtimeStateChanged) { $0.shows(.supervised) && $0[.name] == member }
-    if let line = log.occurrences.last(isNamesake, member: member, in: nil) {
+    let isNamedAfterMember = Sign(.runtimeExited, .runtimeStateChanged) { $0.shows(.supervised) && $0[.name] == member }
+    if let line = log.occurrences.last(isNamedAfterMember, member: member, in: nil) {
       return supervision(in: line.source) { $0[.name] == member }
     }
     return log.directory.source(of: member).flatMap { supervision(of: "patroni", in: $0) }
@@ -37,7 +37,7 @@ extension ClusterTracks {
     }
   }
 
-  /// The id of HAProxy's master process, which stands before its line about a new worker.
+  /// The process ID of HAProxy's master: 849 in `(849) : New worker (864) forked`.
   package func proxyMaster(in source: SourceID) -> Int? {
     let start = log.occurrences.of(.proxyStarting).last { $0.source == source && $0[.pid] != nil }
     let text = (start ?? log.undated.lastStart(of: source))?.text

@@ -8,7 +8,7 @@ public struct Timing: Sendable {
   public let retryTimeout: Double
   /// `loop_wait`.
   public let round: Double
-  /// False if the heartbeats show that the files are out of date.
+  /// False if the heartbeats contradict the `loop_wait` of the configuration files.
   public let isAsConfigured: Bool
   private let statedLoopWait: Double?
   /// The usual time between the heartbeats of each Patroni that has logged three or more.
@@ -18,11 +18,11 @@ public struct Timing: Sendable {
   public var lateRound: Double { round + retryTimeout / 2 }
   /// A round that has used all of `retry_timeout`.
   public var slowRound: Double { round + retryTimeout }
-  /// The lock expires, and a successor is promoted.
+  /// The time for the lock to expire and a successor to be promoted.
   public var failover: Double { 2 * ttl }
-  /// The same after the old primary's shutdown.
+  /// A failover that follows the old primary's shutdown.
   public var handover: Double { 3 * ttl }
-  /// The same if the first attempt fails.
+  /// A handover whose first attempt fails.
   public var longestFailover: Double { 2 * handover }
 
   /// Recovery counts as stuck after this time without progress, in seconds.
@@ -34,7 +34,8 @@ public struct Timing: Sendable {
       $0[$1] = Self.rhythm(of: occurrences.of(.agentHeartbeat, member: $1))
     }
     let (rhythm, written) = (rhythms.values.min(), configured.seconds(of: "loop_wait") ?? PatroniDefaults.loopWait)
-    let files = rhythm.map { abs($0 - written) <= Slack.stamp } ?? true ? configured : nil
+    let matchesFiles = rhythm.map { abs($0 - written) <= Slack.stamp } ?? true
+    let files = matchesFiles ? configured : nil
     isAsConfigured = files != nil
     statedLoopWait = stated(.statedLoopWait) ?? files?.seconds(of: "loop_wait")
     retryTimeout = stated(.statedRetryTimeout) ?? files?.seconds(of: "retry_timeout") ?? PatroniDefaults.retryTimeout
@@ -57,11 +58,8 @@ public struct Timing: Sendable {
   }
 
   public func pace(of member: String) -> Pace {
-    Pace(
-      round: rhythms[member] ?? statedLoopWait ?? PatroniDefaults.loopWait,
-      isObserved: rhythms[member] != nil,
-      ttl: ttl
-    )
+    let observed = rhythms[member]
+    return Pace(round: observed ?? statedLoopWait ?? PatroniDefaults.loopWait, isObserved: observed != nil, ttl: ttl)
   }
 
   /// What the pauses of one member's agent mean.
@@ -71,13 +69,13 @@ public struct Timing: Sendable {
     public let isObserved: Bool
     fileprivate let ttl: Double
 
-    /// After this pause, it has missed a round.
+    /// After this pause, the agent has missed a round.
     var overdue: Double { round * 1.5 + 1 }
-    /// It has missed two, and its last line no longer shows its state.
+    /// The agent has missed two rounds, and its last line no longer shows its state.
     public var silence: Double { round * 2 + 2 }
-    /// It has missed three, and has had time for both attempts at a DCS that does not answer.
+    /// The agent has missed three rounds, and has had time for both attempts at a DCS that does not answer.
     public var absence: Double { max(round * 3, ttl * 2 / 3) }
-    /// Its keys in the DCS have expired.
+    /// The agent's keys in the DCS have expired.
     public var expiry: Double { max(round * 3, ttl) }
   }
 }

@@ -8,7 +8,7 @@ public struct StateSpan<State: Hashable & Sendable>: Hashable, Sendable, Timed {
   public var to: Instant?
   /// The line that began it; nil for the state at the beginning of the log.
   public var began: Occurrence?
-  /// The last line that bore it out.
+  /// The last line that confirmed the state.
   public var latest: Occurrence?
   public var basis = Basis.shown
 
@@ -22,7 +22,7 @@ extension StateSpan {
     self.init(state: state, from: line.at, began: line, latest: line, basis: basis)
   }
 
-  /// The same time and lines, for what follows from them.
+  /// A span with the same times and lines, for a state that is derived from this one.
   func meaning<Other>(_ state: Other, _ basis: Basis) -> StateSpan<Other> {
     StateSpan<Other>(state: state, from: from, to: to, began: began, latest: latest, basis: basis)
   }
@@ -30,19 +30,19 @@ extension StateSpan {
 
 /// The states of one subject over time, resolved from the claims of its lines.
 public struct Track<State: Hashable & Sendable>: Sendable {
-  /// What was last said: each span lasts until the next one, however old its evidence is.
+  /// The claimed states: each span lasts until the next one, however old its evidence is.
   public private(set) var spans: [StateSpan<State>] = []
-  /// What is shown: each span ends with its evidence, and between them the state is unknown.
+  /// The proven states: each span ends with its evidence, and between spans the state is unknown.
   public private(set) var shown: [StateSpan<State>] = []
   /// The times of lines that were only counted.
   private let folded: RangeSet<Instant>
   private var announced: (state: State, by: Occurrence)?
 
-  /// For how long a state holds without a line that bears it out.
+  /// For how long a state holds without a line that confirms it.
   enum Lifetime {
-    /// Between two lines that are no more seconds apart.
+    /// The state holds between two lines that are at most this many seconds apart.
     case bridges(Double)
-    /// It cannot end without a line, so it holds for as long as the log is there.
+    /// The state cannot end without a line, so it holds until the log ends.
     case lasts(until: Instant)
   }
 
@@ -54,7 +54,7 @@ public struct Track<State: Hashable & Sendable>: Sendable {
     claim: (Occurrence) -> Claim<State>?
   ) {
     spans = first.map { [$0] } ?? []
-    // A run is told by the line after it, but bears a state out during the lines of other files, too.
+    // Folded lines are recorded on the line after them, but also confirm a state while other files have lines.
     folded = RangeSet(lines.compactMap { line in line.foldedTime.flatMap { claim(line) == nil ? nil : $0 } })
     for line in lines {
       guard let claim = claim(line) else { continue }
@@ -94,7 +94,7 @@ public struct Track<State: Hashable & Sendable>: Sendable {
     if let state = claim.announces { announced = (state, line) }
   }
 
-  /// Whether the line may tell of the time before the last change; a guessed time thus never overrides a printed one.
+  /// Whether the line may describe the time before the last change; an inferred time never overrides a printed one.
   private func isLate(_ claim: Claim<State>, of line: Occurrence) -> Bool {
     let earliest = (line.hasOwnTime ? line.at : line.earliest) - claim.lag
     guard claim.lag > 0, let current = spans.last, current.began != nil, current.from > earliest else { return false }
@@ -109,14 +109,14 @@ public struct Track<State: Hashable & Sendable>: Sendable {
   }
 
   private mutating func show(_ state: State, at line: Occurrence) {
-    // An announcement dates a state back, into the one before it.
+    // An announced state begins in the past, so the spans after that point are cut back.
     while let last = shown.last, last.from > line.at { shown.removeLast() }
     if let end = shown.last?.to, end > line.at { shown[shown.count - 1].to = line.at }
     shown.append(StateSpan(state: state, from: line.at, to: line.at, began: line, latest: line))
   }
 
-  /// Whether counted lines fill a time, but for pauses of some seconds.
-  private func isFolded(from start: Instant, to end: Instant, but seconds: Double) -> Bool {
+  /// Whether folded lines fill a time, apart from pauses of at most `seconds`.
+  private func isFolded(from start: Instant, to end: Instant, allowing seconds: Double) -> Bool {
     var heard = start
     for run in folded.ranges[folded.ranges.partitioningIndex { $0.upperBound > start }...] {
       guard heard < end, run.lowerBound.seconds(since: heard) <= seconds else { break }
@@ -125,12 +125,12 @@ public struct Track<State: Hashable & Sendable>: Sendable {
     return end.seconds(since: heard) <= seconds
   }
 
-  /// False if the evidence had expired before the line.
+  /// Extends the last proven span to a line; false if the span's evidence had expired before it.
   @discardableResult
   private mutating func extend(to line: Occurrence, _ lifetime: Lifetime) -> Bool {
     guard let end = shown.last?.to else { return false }
     if case .bridges(let seconds) = lifetime, line.at.seconds(since: end) > seconds,
-      !isFolded(from: end, to: line.at, but: seconds)
+      !isFolded(from: end, to: line.at, allowing: seconds)
     {
       return false
     }

@@ -12,7 +12,7 @@ extension Window {
 }
 
 extension Occurrences {
-  /// For a Compose log that begins with the start of the DCS and of the servers; that start itself while nobody leads.
+  /// When a member first leads in a Compose log that begins with the stack's start; without a leader, the DCS's start.
   fileprivate func firstLeadAfterUp(_ sources: [Source]) -> Instant? {
     guard let begin = first(.dcsStarting), [.compose, .composeTimestamps].contains(sources[begin.source]?.framing),
       all.upTo(begin.at - Slack.report).allSatisfy({ $0.role == .client })
@@ -22,7 +22,8 @@ extension Occurrences {
       $0.kind == .leaderAcquired || $0.statedRole == .leader
     }
     let starts = of(.agentServerDown, .serverStartRequested, .serverStarting, member: led?.member, in: soon)
-    return starts.first?.index ?? .max < led?.index ?? .max ? (led ?? begin).at : nil
+    let hasStartedBeforeLead = (starts.first?.index ?? .max) < (led?.index ?? .max)
+    return hasStartedBeforeLead ? (led ?? begin).at : nil
   }
 }
 
