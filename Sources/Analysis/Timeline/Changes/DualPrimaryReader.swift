@@ -19,17 +19,17 @@ public struct DualPrimaryReader: ReadsChanges {
 
   public init(changes: Changes) { self.changes = changes }
 
-  /// One is enough to rule out `excluded`, and a forged log may have hundreds for each change.
+  /// Limits the earlier primaries compared per change: one rules out `excluded`, and a forged log may have hundreds.
   private static let mostRivals = 4
 
   /// The worst overlap after any of the changes: a proven one, and the longest of these.
   public func overlap(in changes: [LeadershipChange]) -> PrimaryOverlap? {
-    func gravity(_ overlap: PrimaryOverlap) -> (Int, Double) {
+    func severity(_ overlap: PrimaryOverlap) -> (Int, Double) {
       (overlap.isProven ? 1 : 0, overlap.window.seconds ?? .infinity)
     }
-    // A search for trouble finds promotions, but not the ends of primaries.
+    // The result of a search for errors contains promotions, but not the lines in which primaries stop.
     guard !tracks.coverage.routine.isSearchResult else { return nil }
-    return changes.flatMap(rivalries).compactMap(overlap).max { gravity($0) < gravity($1) }
+    return changes.flatMap(rivalries).compactMap(overlap).max { severity($0) < severity($1) }
   }
 
   /// The change, and the same from each earlier primary whose server is not known to have stopped by then.
@@ -51,36 +51,29 @@ public struct DualPrimaryReader: ReadsChanges {
     guard let (oldSpan, newSpan) = spans(of: change) else { return nil }
     let end = min(oldSpan.to ?? log.lastAt, newSpan.to ?? log.lastAt)
     guard end.seconds(since: newSpan.from) > Slack.burst else { return nil }
-    let silence = silences.silence(ofPrimary: change.oldPrimary, around: newSpan.from)
-    guard let first = signOfLife(of: change.oldPrimary, after: newSpan.from, until: end) else {
+    let old = change.oldPrimary
+    let silence = silences.silence(ofPrimary: old, around: newSpan.from)
+    guard let first = signOfLife(of: old, after: newSpan.from, until: end) else {
       guard oldSpan.to == nil, silence?.leavesServerRunning == true else { return nil }
-      let lines = [newSpan.began, tracks.agents[change.oldPrimary]?.signs.last].compactMap(\.self)
-      return PrimaryOverlap(
-        old: change.oldPrimary,
-        new: change.newPrimary,
-        window: newSpan.window,
-        isProven: false,
-        evidence: lines
-      )
+      let lines = [newSpan.began, tracks.agents[old]?.signs.last].compactMap(\.self)
+      return PrimaryOverlap(old: old, new: change.newPrimary, window: newSpan.window, isProven: false, evidence: lines)
     }
     let lag = clockLag(in: change)
     let proof = signOfLife(of: change.oldPrimary, after: min(newSpan.from + lag, end), until: end) ?? first
     // The line must be later than the new primary's first write access in spite of both clocks' uncertainty.
     let doubt = max(lag, newSpan.began.map { tracks.clockDoubt(between: proof, $0) } ?? 0)
     // In a file of its own, the last lines of a dead primary with a fast clock look the same.
-    let isApart =
-      log.sources[proof.source]?.input != newSpan.began.flatMap { log.sources[$0.source]?.input }
-    let mayBeSkew = isApart || tracks.leadership.terms.last(upTo: change.acquiredAt)?.lateBeat != nil
-    let isProven = (oldSpan.to != nil || !mayBeSkew) && proof.earliest > (newSpan.began?.latest ?? newSpan.from) + doubt
-    let isFrozen = isProven && silence.map { $0.extent != .agentOnly && $0.window.to != nil } == true
-    let thaw = tracks.agents[change.oldPrimary]?.signs.first(after: newSpan.from)?.at ?? proof.at
+    let isInOtherFile = log.sources[proof.source]?.input != newSpan.began.flatMap { log.sources[$0.source]?.input }
+    let mayBeSkew = isInOtherFile || tracks.leadership.terms.last(upTo: change.acquiredAt)?.lateBeat != nil
+    let isBeyondDoubt = proof.earliest > (newSpan.began?.latest ?? newSpan.from) + doubt
+    let isProven = (oldSpan.to != nil || !mayBeSkew) && isBeyondDoubt
+    let wasFrozen = isProven && silence.map { $0.extent != .agentOnly && $0.window.to != nil } == true
+    let resumedAt = tracks.agents[old]?.signs.first(after: newSpan.from)?.at ?? proof.at
+    let start = wasFrozen ? min(resumedAt, proof.at) : newSpan.from
     return PrimaryOverlap(
-      old: change.oldPrimary,
+      old: old,
       new: change.newPrimary,
-      window: Window(
-        from: isFrozen ? min(thaw, proof.at) : newSpan.from,
-        to: [oldSpan.to, newSpan.to].compactMap(\.self).min()
-      ),
+      window: Window(from: start, to: [oldSpan.to, newSpan.to].compactMap(\.self).min()),
       isProven: isProven,
       evidence: [newSpan.began, proof].compactMap { $0 }
     )
@@ -116,26 +109,24 @@ public struct DualPrimaryReader: ReadsChanges {
       last = beat
     }
     let late = last.at.seconds(since: lock.at)
-    return (-PatroniDefaults.shortestLock...PatroniDefaults.longestSkew).contains(late)
-      ? late : nil
+    return (-PatroniDefaults.shortestLock...PatroniDefaults.longestSkew).contains(late) ? late : nil
   }
 
-  /// Whether two members accepted writes at once; `excluded` needs the logs of both, with the end of the one before the
-  /// beginning of the other.
+  /// Whether two members accepted writes at once; `excluded` needs both logs to show one stop before the other begins.
   public func verdict(on changes: [LeadershipChange], overlap: PrimaryOverlap?, during trouble: Window)
     -> DualPrimaryVerdict
   {
     if let overlap { return overlap.isProven ? .proven : .possible }
     guard !silences.mayLackAnyLine, !tracks.coverage.mayHaveCut(in: trouble) else { return .unknown }
-    if hasTwoWriters(during: trouble) || hasUntoldLeader(during: trouble) { return .unknown }
-    guard !changes.isEmpty else { return isAlone(during: trouble) ? .excluded : .unknown }
+    if hasTwoWriters(during: trouble) || hasUnloggedTakeover(during: trouble) { return .unknown }
+    guard !changes.isEmpty else { return hasSinglePossibleWriter(during: trouble) ? .excluded : .unknown }
     guard silences.coversAllHeard(during: trouble) else { return .unknown }
     let verdicts = changes.flatMap(rivalries).map(verdict)
     return [.possible, .unknown].first(where: verdicts.contains) ?? .excluded
   }
 
-  /// Whether a member without a term reads its own name in the lock, so that its takeover is in missing lines.
-  private func hasUntoldLeader(during trouble: Window) -> Bool {
+  /// Whether Patroni's `Lock owner:` line names its own member although that has no term, so that lines are missing.
+  private func hasUnloggedTakeover(during trouble: Window) -> Bool {
     log.occurrences.of(.agentLockOwner, in: trouble).contains { line in
       guard let member = line.member, let owner = line[.leader], owner == line[.name] else { return false }
       return !tracks.leadership.terms.upTo(line.at + Slack.report).contains { $0.member == member }
@@ -171,15 +162,15 @@ public struct DualPrimaryReader: ReadsChanges {
       return old.writableSpans.isEmpty && wasOldIdle ? .excluded : .unknown
     }
     guard let end = shownEnd(of: oldSpan, in: old) else { return .unknown }
-    let isAgain = old.writableSpans.contains { $0.from > oldSpan.from && $0.window.overlaps(newSpan.window) }
-    if isAgain { return .unknown }
+    let isWritableAgain = old.writableSpans.contains { $0.from > oldSpan.from && $0.window.overlaps(newSpan.window) }
+    if isWritableAgain { return .unknown }
     if changes.smartShutdown(of: change.oldPrimary, lastingPast: newSpan.from) != nil { return .possible }
     // In a planned change, the new leader takes the lock only after the old one has stopped.
     let isOrdered = change.isPlanned && end.at <= newSpan.from
     if isOrdered || end.latest <= (newSpan.began?.earliest ?? newSpan.from) { return .excluded }
-    // An agent that finds the server down later does not show for how long it had run.
-    let hadGoneOn = end.role != .agent || [.leaderDemoting, .leaderDemoted].contains(end.kind)
-    return hadGoneOn ? .possible : .unknown
+    // An agent that finds the server stopped does not show when the server had stopped.
+    let showsTimeOfStop = end.role != .agent || [.leaderDemoting, .leaderDemoted].contains(end.kind)
+    return showsTimeOfStop ? .possible : .unknown
   }
 
   /// Whether a member has led although its server's last line before a takeover leaves it a standby.
@@ -192,8 +183,7 @@ public struct DualPrimaryReader: ReadsChanges {
       || tracks.agents[member]?.lastLead(in: later) != nil
   }
 
-  /// The last span in which the old primary accepted writes before the new one did, and the first one of the new
-  /// primary.
+  /// The new primary's first writable span, and the old primary's last one that began before it.
   private func spans(of change: LeadershipChange) -> (old: ServerSpan, new: ServerSpan)? {
     guard let new = changes.promotion(in: change),
       let old = tracks.servers[change.oldPrimary]?.writableSpans.last(where: { $0.from < new.from })
@@ -206,12 +196,12 @@ public struct DualPrimaryReader: ReadsChanges {
     guard let index = history.spans.firstIndex(of: span), index + 1 < history.spans.count,
       let line = history.spans[index + 1].began
     else { return nil }
-    let isLater = Self.isBeginning(line.kind) || line.kind == .serverStartRequested || line.kind == .agentHeartbeat
+    let isLater = Self.isOfNonPrimary(line.kind) || line.kind == .serverStartRequested || line.kind == .agentHeartbeat
     return isLater ? nil : line
   }
 
   /// Whether the logs of all members are present, and show that all but one never accepted writes.
-  private func isAlone(during trouble: Window) -> Bool {
+  private func hasSinglePossibleWriter(during trouble: Window) -> Bool {
     let members = log.directory.members
     let standbys = members.filter { member in
       // A member that needed a rewind may have been a primary in lines that are missing.
@@ -237,8 +227,7 @@ public struct DualPrimaryReader: ReadsChanges {
       if [.serverShutdownRequested, .leaderDemoting].contains(occurrence.kind) { return true }
       // A round that had begun before may still end with a leader's heartbeat.
       if occurrence.kind == .agentHeartbeat {
-        let isSecond =
-          tracks.agents[old]?.lastLead(in: Window(from: start, to: occurrence.at - Slack.tick)) != nil
+        let isSecond = tracks.agents[old]?.lastLead(in: Window(from: start, to: occurrence.at - Slack.tick)) != nil
         return occurrence.statedRole == .leader && (isSecond || occurrence.at > start + tracks.timing.lateRound)
       }
       // The end of a demotion shows a primary only if no line shows its beginning.
@@ -247,13 +236,13 @@ public struct DualPrimaryReader: ReadsChanges {
         return !log.occurrences.contains(.leaderDemoting, member: old, in: before)
       }
       if occurrence.kind == .leaderAcquired, occurrence.reason == .alreadyPrimary { return true }
-      return occurrence.role == .server && occurrence.hasOwnTime && occurrence.earliest > start && occurrence.at < end
-        && !Self.isBeginning(occurrence.kind)
+      let isWithinOverlap = occurrence.hasOwnTime && occurrence.earliest > start && occurrence.at < end
+      return occurrence.role == .server && isWithinOverlap && !Self.isOfNonPrimary(occurrence.kind)
     }
   }
 
   /// Lines of a starting server or of a standby, or of tools that need a stopped one; they do not show a primary.
-  private static func isBeginning(_ kind: EventKind) -> Bool {
+  private static func isOfNonPrimary(_ kind: EventKind) -> Bool {
     switch kind {
     case .serverRefusedSession, .serverStarting, .serverWasInterrupted, .serverCrashRecovery, .serverWasShutDown,
       .serverProbed, .timelineDiverged, .timelineEnded, .timelineFetching, .rewindStarted,

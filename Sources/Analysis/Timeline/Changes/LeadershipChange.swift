@@ -40,7 +40,8 @@ extension Changes {
     let nextTerm = tracks.leadership.terms.after(change.acquiredAt).first { $0.member != change.newPrimary }
     let later = Window(from: change.acquiredAt - Slack.stamp, to: nil)
     let span = tracks.servers[change.newPrimary]?.writableSpans.within(later).first
-    return span.flatMap { span in nextTerm.map { span.from > $0.from + tracks.timing.ttl } == true ? nil : span }
+    if let span, let nextTerm, span.from > nextTerm.from + tracks.timing.ttl { return nil }
+    return span
   }
 
   /// Whether the log of a member begins only after an instant.
@@ -62,7 +63,7 @@ extension DisturbanceFinder {
   }
 
   private func change(from old: LeaderTerm, to new: LeaderTerm) -> LeadershipChange {
-    // If the old leader was only found and nobody saw the change, the loss may be long ago.
+    // If the old leader's term began before the log and no line shows the change, the loss may be long ago.
     let reach =
       new.beginning == .implied && old.beginning == .found ? Horizon.unseenChange : tracks.timing.longestFailover
     let loss = PrimaryLoss(of: old.member, before: new.from, after: old.from, changes: conditions.changes, reach: reach)
@@ -84,9 +85,8 @@ extension DisturbanceFinder {
       wasLost(old.member, loss, before: request) || wasSilent(old.member, before: request, until: new.from)
         ? nil : request
     }
-    let first =
-      request
-      ?? new.lostStream.flatMap { $0.at < loss.at && $0.at > new.from - tracks.timing.longestFailover ? $0 : nil }
+    let earliest = new.from - tracks.timing.longestFailover
+    let first = request ?? new.lostStream.flatMap { $0.at < loss.at && $0.at > earliest ? $0 : nil }
     return LeadershipChange(
       oldPrimary: old.member,
       newPrimary: new.member,
@@ -101,7 +101,7 @@ extension DisturbanceFinder {
 
   /// The clients' outage in which an unseen change of the leader took place.
   ///
-  /// It must have begun during the old leader's term, and lasted beyond that leader's last heartbeat.
+  /// The outage must have begun during the old leader's term, and lasted beyond that leader's last heartbeat.
   private func outage(ending term: LeaderTerm, before end: Instant) -> ClientOutage? {
     let beats = tracks.agents[term.member]?.heartbeats.within(Window(from: term.from, to: end))
     let since = beats?.last { $0.statedRole == .leader }?.at ?? term.from

@@ -20,7 +20,6 @@ public enum LockRelease {
 }
 
 extension Changes {
-
   public func lockRelease(in change: LeadershipChange, freeAt free: Instant) -> LockRelease {
     let span = Window(from: change.faultAt - Slack.stamp, to: free)
     let released = log.occurrences.first(.leaderReleased, member: change.oldPrimary, in: span)
@@ -58,7 +57,7 @@ extension Changes {
     guard isWatched || !log.isHeard(successor) || free <= renewed + tracks.timing.ttl + tracks.timing.lateRound else {
       return nil
     }
-    // A successor that stood still may have found the lock free long after it had expired.
+    // A successor that was frozen may have found the lock free long after its expiry.
     if !log.directory.isMixed(change.newPrimary),
       let pause = tracks.agents[change.newPrimary]?.silence(reaching: free - pace.round - Slack.peer),
       pause.seconds ?? 0 > tracks.timing.ttl + pace.round
@@ -67,12 +66,13 @@ extension Changes {
     }
     let sign = log.occurrences.of(.candidatePeerUnreachable, in: Window(from: free, to: free)).first
     // A lost member lets Patroni's request time out after two seconds; one that refuses the connection costs no time.
-    let asked = sign.map { [.timeout, .dns, .noRoute].contains($0.reason) } == true ? PatroniDefaults.peerTimeout : 0
+    let peerWait =
+      sign.map { [.timeout, .dns, .noRoute].contains($0.reason) } == true ? PatroniDefaults.peerTimeout : 0
     return LockExpiry(
       renewedAt: renewed,
       faultAt: change.faultAt,
       freeAt: free,
-      noticing: Estimate(lower: 0, likely: Slack.burst + asked, upper: pace.round + Slack.peer)
+      noticing: Estimate(lower: 0, likely: Slack.burst + peerWait, upper: pace.round + Slack.peer)
     )
   }
 
@@ -80,15 +80,16 @@ extension Changes {
   public func lockFreed(from old: String?, after fault: Instant, before elected: Instant) -> Instant? {
     let window = Window(from: fault, to: elected)
     if let released = log.occurrences.first(.leaderReleased, in: window) { return released.at }
-    let bids: [EventKind] = [
+    let electionKinds: [EventKind] = [
       .candidatePeerUnreachable, .candidatePeerAnswered, .candidateRefused, .candidatePeerRefused,
     ]
-    let race = log.occurrences.of(bids, in: window).filter { $0.member != old }
+    let race = log.occurrences.of(electionKinds, in: window).filter { $0.member != old }
     // Members that may not be promoted try again in every round, for as long as nobody holds the lock.
     let held = log.occurrences.of(.agentLockOwner, .agentHeartbeat, in: window).last { $0[.leader] == old }?.at
     let first = race.reversed().reduce(elected) { first, line in
       let isRecent = elected.seconds(since: line.at) < tracks.timing.ttl
-      return isRecent || first.seconds(since: line.at) < tracks.timing.ttl && line.at > held ?? fault ? line.at : first
+      let continuesRace = first.seconds(since: line.at) < tracks.timing.ttl && line.at > (held ?? fault)
+      return isRecent || continuesRace ? line.at : first
     }
     return first < elected || race.last?.at == elected ? first : nil
   }

@@ -24,7 +24,7 @@ public struct MemberLoss: ReadsChanges {
   public let reset: Occurrence?
   public let agentStopping: Occurrence?
   public let released: Occurrence?
-  /// Why it gave the lock back, as far as a line says so.
+  /// Why the agent released the lock, if a line says so.
   public let releaseReason: Reason?
   /// Whether the agent kept logging during the loss.
   public let isAlive: Bool
@@ -72,13 +72,13 @@ public struct MemberLoss: ReadsChanges {
   ) {
     (self.member, self.change, self.changes) = (member, change, changes)
     let (fault, loss) = (outage.from, outage.to ?? outage.from + changes.tracks.timing.ttl)
-    // What hits a server that is already back as a standby has not taken its writes away.
+    // A fault that hits the server after its return as a standby has not caused the outage.
     let demoted = changes.tracks.servers[member]?.spans.within(Window(from: fault, to: loss)).first {
       $0.state == .recovery
     }
     var around = Window(from: fault - Slack.report, to: max(demoted?.from ?? loss, fault + RuntimeTime.stopGrace))
     var wider = around.widened(bySeconds: Slack.report)
-    // Nor has what hits a primary that has worked again.
+    // Neither has a fault that hits the primary after it has worked again.
     if change == nil, let back = outage.to, let round = changes.tracks.agents[member]?.firstRound(after: back) {
       around.to = around.to.map { min($0, round.at) }
       wider.to = wider.to.map { min($0, round.at) }
@@ -91,13 +91,13 @@ public struct MemberLoss: ReadsChanges {
     agentExit = exits.first { $0.isOfAgentUnit && $0[.code] != "0" && $0[.code] != "143" }
     anyShutdown = occurrences.first(.serverShutdownRequested, member: member, in: around)
     let order = occurrences.of(Self.orders, member: member, in: around).first
-    unorderedShutdown = anyShutdown.flatMap { stop in order.map { $0.at <= stop.at + Slack.signal } == true ? nil : stop
+    let isOrdered = anyShutdown.flatMap { stop in order.map { $0.at <= stop.at + Slack.signal } } == true
+    unorderedShutdown = isOrdered ? nil : anyShutdown
+    let failedContacts = occurrences.of(.candidatePeerUnreachable, .replicationConnectFailed, in: around).filter {
+      let isAboutMember = $0.member != member && ($0[.member] ?? member) == member
+      return isAboutMember && [.timeout, .noRoute, .dns].contains($0.reason) && !$0.shows(.hostAnswered)
     }
-    let misses = occurrences.of(.candidatePeerUnreachable, .replicationConnectFailed, in: around).filter {
-      $0.member != member && $0[.member] ?? member == member && [.timeout, .noRoute, .dns].contains($0.reason)
-        && !$0.shows(.hostAnswered)
-    }
-    unreachable = misses.first { !changes.tracks.shows(.peerTimeout, $0) } ?? misses.first
+    unreachable = failedContacts.first { !changes.tracks.shows(.peerTimeout, $0) } ?? failedContacts.first
     silence = changes.silences.silence(ofPrimary: member, around: change?.acquiredAt ?? outage.to ?? changes.log.lastAt)
     let foundDown = occurrences.first(.agentServerDown, member: member, in: around)
     serverFoundDown = foundDown
@@ -118,7 +118,7 @@ public struct MemberLoss: ReadsChanges {
     outlivedChange = !next.contains(.agentStarted) && next.contains { [.leaderDemoting, .leaderDemoted].contains($0) }
     let later = Window(from: fault, to: end)
     uncleanStart = occurrences.of(.serverWasInterrupted, .serverCrashRecovery, member: member, in: later).first
-    // Only a main process that has outlived the crash of another one reinitializes.
+    // PostgreSQL logs `all server processes terminated; reinitializing` only if the postmaster has survived a crash.
     killedBackend = occurrences.first(.serverBackendCrashed, .serverReinitializing, member: member, in: around)
     reset = occurrences.first(.serverResettingSessions, .serverReinitializing, member: member, in: around)
     agentStopping =
@@ -130,24 +130,23 @@ public struct MemberLoss: ReadsChanges {
     released = releases.first
     releaseReason = releases.lazy.compactMap(\.reason).first
     let killers = occurrences.of(.faultOutOfMemory, in: wider).filter {
-      [.host, .cgroup].contains($0.reason) && ($0.member == member || $0.member == nil)
-        && $0[.process].map { name in ["post", "patroni", "python", "pg", "repmgr"].contains(where: name.contains) }
-          ?? true
+      guard [.host, .cgroup].contains($0.reason), $0.member == member || $0.member == nil else { return false }
+      guard let process = $0[.process] else { return true }
+      return ["post", "patroni", "python", "pg", "repmgr"].contains(where: process.contains)
     }
     let reported = states(in: wider).filter { $0.state == .oom }
     memoryKiller = (killers + reported).min { $0.index < $1.index }
     // A boot does not explain a fault that the agent has outlived.
     boot = states(in: later).first { line in
-      line.isBoot
-        && changes.tracks.agents[member]?.signs.upTo(line.at).last { $0.index < line.index }?.at ?? fault <= fault
-          + Slack.report
+      guard line.isBoot else { return false }
+      let lastSign = changes.tracks.agents[member]?.signs.upTo(line.at).last { $0.index < line.index }
+      return (lastSign?.at ?? fault) <= fault + Slack.report
     }
     framing = changes.log.directory.source(of: member).flatMap { changes.log.sources[$0]?.framing }
     restartLines = occurrences.of(.agentStarted, .serverStarting, .serverWasInterrupted, member: member, in: later)
-    // A member that is back within a few heartbeats seems never to have stopped, unless its container's end says
-    // otherwise.
+    // A member that is back within a few heartbeats seems never to have stopped, unless its container has exited.
     isAlive = activity?.goesOn == true && !isRestarted && (exit == nil || exit?.reason == .unit)
-    let last = (activity?.endsAt ?? (outage.to == nil ? changes.lastSignOfMissed(member) : nil)).flatMap {
+    let last = (activity?.endsAt ?? (outage.to == nil ? changes.lastBeatOfUnreachableLeader(member) : nil)).flatMap {
       occurrences.list(ofMember: member).last(upTo: $0)
     }
     // A silence that follows the member's own report of its trouble is not the cause of that trouble.
@@ -164,8 +163,8 @@ extension Origin {
 }
 
 extension Changes {
-  /// Once everybody misses the leader's server, one round that its agent leaves out is a silence.
-  fileprivate func lastSignOfMissed(_ member: String) -> Instant? {
+  /// The agent's last heartbeat if others cannot reach this leader; one missed round then counts as a silence.
+  fileprivate func lastBeatOfUnreachableLeader(_ member: String) -> Instant? {
     guard missedLeader == member, let agent = tracks.agents[member], agent.isRegular, let last = agent.signs.last else {
       return nil
     }
@@ -175,7 +174,7 @@ extension Changes {
 
   /// Whether a member's last line before a silence shows its end.
   ///
-  /// The end of a file does not, as the next file may be missing, unless others soon miss the member.
+  /// The end of a file does not, as the next file may be missing, unless other logs report trouble soon after.
   fileprivate func isEnd(of member: String, after line: Occurrence, _ disturbances: [Disturbance]) -> Bool {
     let isLast = tracks.agents[member]?.signs.first(after: line.at + Slack.stamp) == nil
     guard isLast, tracks.coverage.silence(after: line) < Slack.stamp else { return true }
@@ -191,33 +190,33 @@ private struct LogActivity {
   let loss: Instant
   let logEnd: Instant
 
-  private var patience: Double { agent.pace.overdue }
-  private var span: Window { Window(from: fault - Slack.stamp, to: max(loss, fault + patience)) }
+  private var longestPause: Double { agent.pace.overdue }
+  private var span: Window { Window(from: fault - Slack.stamp, to: max(loss, fault + longestPause)) }
 
   private var isLogging: Bool {
     guard let last = agent.signs.within(span).last else { return false }
-    return last.at.seconds(since: fault) > min(patience, max(Slack.stamp, loss.seconds(since: fault) / 2))
+    return last.at.seconds(since: fault) > min(longestPause, max(Slack.stamp, loss.seconds(since: fault) / 2))
   }
 
   var goesOn: Bool {
     let signs = agent.signs.within(Window(from: span.from, to: loss))
     guard isLogging, isSteady(signs, since: fault), agent.starts.within(span).isEmpty else { return false }
     // A member that keeps logging also does so after the loss; one that is being stopped does not.
-    return (agent.signs.first(after: loss)?.at ?? logEnd).seconds(since: loss) <= patience * 2
-      || logEnd.seconds(since: loss) <= patience * 2
+    return (agent.signs.first(after: loss)?.at ?? logEnd).seconds(since: loss) <= longestPause * 2
+      || logEnd.seconds(since: loss) <= longestPause * 2
   }
 
   /// The time of the node's last line before a silence; nil if there is no silence.
   var endsAt: Instant? {
     let later = agent.signs.after(fault + Slack.stamp)
     // An agent that logs again without a start, or is still at a task, was running all the time.
-    let living: Set<EventKind> = [
+    let signsOfRunning: Set<EventKind> = [
       .agentSlow, .agentHeartbeat, .agentTaskRunning, .leaderRenewFailed, .leaderDemoting, .leaderDemoted, .leaderLost,
     ]
-    // An agent that was started names the lock's owner first as well.
+    // Patroni logs `Lock owner: pg1; I am pg2` after a new start, too, so that line proves nothing.
     let next = later.first { $0.kind != .agentLockOwner }
-    let isStalled = next.map { living.contains($0.kind) || $0.shows(.renewsLock) } ?? false
-    let isLong = (later.first?.at ?? logEnd).seconds(since: fault) > patience && !isStalled
+    let isStalled = next.map { signsOfRunning.contains($0.kind) || $0.shows(.renewsLock) } ?? false
+    let isLong = (later.first?.at ?? logEnd).seconds(since: fault) > longestPause && !isStalled
     return !isLogging && isLong ? agent.signs.last(upTo: fault + Slack.stamp)?.at : nil
   }
 
@@ -228,6 +227,8 @@ private struct LogActivity {
   }
 
   private func isSteady(_ signs: ArraySlice<Occurrence>, since start: Instant) -> Bool {
-    zip([start] + signs.map(\.at), signs).allSatisfy { $1.folded != nil || $1.at.seconds(since: $0) <= patience * 2 }
+    zip([start] + signs.map(\.at), signs).allSatisfy {
+      $1.folded != nil || $1.at.seconds(since: $0) <= longestPause * 2
+    }
   }
 }

@@ -2,15 +2,14 @@ import Algorithms
 public import Model
 
 extension Changes {
-  /// The line that made the promoted member a synchronous standby before the old primary was lost; nil if there is none,
-  /// or if a later line ended that.
+  /// The line that made the promoted member a synchronous standby; nil if it was none at the old primary's loss.
   ///
-  /// Then every commit that waited had reached it; in synchronous mode, Patroni promotes no other member.
+  /// Such a standby has received every commit that waited; in synchronous mode, Patroni promotes no other member.
   public func synchronousProof(of change: LeadershipChange) -> Occurrence? {
-    guard !endsBeforeLoss(change) else { return nil }
+    guard !logEndsBeforeLoss(change) else { return nil }
     let before = Window.upTo(change.acquiredAt)
     let meanwhile = Window(from: change.faultAt, to: change.acquiredAt)
-    // An agent that finds its member unfit does not see it as synchronous, whatever older lines say.
+    // An agent that declines the election does not see its member as synchronous, whatever older lines say.
     let refusals = log.occurrences.of(.candidateRefused, member: change.newPrimary, in: meanwhile)
     guard refusals.allSatisfy({ [.waiting, .lostRace].contains($0.reason) }) else { return nil }
     let kinds: [EventKind] = [.replicationSyncChanged, .replicationSyncMissing, .serverParameterChanged]
@@ -18,7 +17,7 @@ extension Changes {
     let earlier = tracks.leadership.terms.last { $0.member != change.oldPrimary && $0.from < change.faultAt }
     let term = Window(from: earlier?.from ?? before.from, to: before.to)
     let reported = log.occurrences.of(kinds, member: change.oldPrimary, in: term)
-    // Where Patroni lists the standbys, one that joins displaces no other.
+    // Where Patroni logs the whole list of synchronous standbys, a standby that joins displaces no other.
     let isListed = reported.contains { $0.reason == .assigned && $0[.members] != nil }
     let ended = reported.last { !(isListed && $0.reason == .joined) && Self.ends($0, for: change.newPrimary) }
     // Of a quorum, any other standby may have confirmed a commit; only Patroni's own election makes up for that.
@@ -39,8 +38,8 @@ extension Changes {
     return (value, line)
   }
 
-  /// Whether the old primary's log ends minutes before its loss shows, so that it may have dropped the standby unseen.
-  private func endsBeforeLoss(_ change: LeadershipChange) -> Bool {
+  /// Whether the old primary's log ends minutes before its loss, so that a change of the standbys may be missing.
+  private func logEndsBeforeLoss(_ change: LeadershipChange) -> Bool {
     guard let agent = tracks.agents[change.oldPrimary], agent.isRegular,
       let last = agent.signs.last(upTo: change.acquiredAt)
     else { return false }

@@ -12,14 +12,14 @@ extension LeadershipChange {
     faultEvidence.first { $0.kind == .replicationBroken && $0.member == newPrimary }
   }
 
-  /// Whether another program saw the old primary go, and did not only miss it later.
+  /// Whether another program logged the old primary's loss when it happened, and not only a failed attempt later.
   public var isWitnessed: Bool {
     endedStream || faultEvidence.contains { [.proxyServerDown, .proxySessionEnded, .runtimeExited].contains($0.kind) }
   }
 }
 
 extension Occurrence {
-  /// Whether a sign of a primary's loss also shows that it had worked until then.
+  /// Whether a sign of a primary's loss also shows that the primary had worked until then.
   public var endsWork: Bool {
     if [.replicationBroken, .replicationTerminated, .runtimeExited].contains(kind) { return true }
     return factsBefore.map { $0.writes ?? ($0.leads == true || $0.runs == true) } ?? false
@@ -58,7 +58,7 @@ extension Changes {
     if let exit = log.occurrences.last(.runtimeExited, member: change.newPrimary, in: span) {
       return signs.first(after: exit.at).flatMap { (0..<Slack.report).contains(free.seconds(since: $0.at)) ? $0 : nil }
     }
-    // After a power failure, no line shows the end: its next line is that of a start, long after any lock had expired.
+    // A power failure leaves no line: the agent's next line is that of a start, long after any lock had expired.
     guard let back = signs.first(after: change.faultAt + Slack.step),
       back.at.seconds(since: change.faultAt) > tracks.timing.handover,
       [.agentStarted, .dcsReconnected, .agentServerDown].contains(back.kind)
@@ -67,7 +67,7 @@ extension Changes {
   }
 
   /// How far a source's clock may be ahead, in seconds, although its times are not corrected.
-  func mostAhead(_ source: SourceID) -> Double {
+  func maximumClockLead(_ source: SourceID) -> Double {
     guard let clock = log.clocks[source], clock.offset == 0 else { return 0 }
     return max(0, clock.upper ?? 0)
   }

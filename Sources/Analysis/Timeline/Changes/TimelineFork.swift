@@ -11,29 +11,25 @@ public struct TimelineFork {
   public private(set) var discardedBytes: Int?
   /// The lines that show the fork and the end of the member's own WAL.
   public private(set) var evidence: [Occurrence] = []
-  /// Whether the member has WAL beyond the fork, by its position or by its own word.
+  /// Whether the member has WAL beyond the fork, as its WAL position or an explicit message shows.
   public private(set) var isSplit = false
   private let occurrences: Occurrences
   private let window: Window
 
-  public init(
-    of member: String,
-    in window: Window,
-    replacedAt: Instant?,
-    isLastLost: Bool,
-    _ changes: Changes
-  ) {
+  public init(of member: String, in window: Window, replacedAt: Instant?, isLastLost: Bool, _ changes: Changes) {
     (self.member, self.window, occurrences) = (member, window, changes.log.occurrences)
     // A tool's output that was pasted after the log names no member, and must be about the lost one.
     let stated = occurrences.of(.timelineDiverged, in: window).filter {
       $0.member == member || $0.member == nil && isLastLost
     }
     let fork = fork(since: replacedAt ?? window.from)
-    let own = ownEnd
-    let newer = newerTimeline
+    let own = endOfOwnWAL
+    let olderLeader = leaderOnOlderTimeline
     let rewind = changes.discardingRewinds(in: window).first { $0.member == member }
-    isSplit = newer != nil || rewind != nil || stated.contains(where: \.statesSplit)
-    evidence = Set([stated.first, own?.by, fork.by ?? rewind, newer].compactMap { $0 }).sorted { $0.index < $1.index }
+    isSplit = olderLeader != nil || rewind != nil || stated.contains(where: \.statesSplit)
+    evidence = Set([stated.first, own?.by, fork.by ?? rewind, olderLeader].compactMap { $0 }).sorted {
+      $0.index < $1.index
+    }
     guard let own, let forkedAt = fork.lsn else { return }
     let isBeyond = own.lsn > forkedAt
     if isBeyond { isSplit = true }
@@ -43,7 +39,7 @@ public struct TimelineFork {
     discardedBytes = isBeyond ? Int(clamping: own.lsn.bytes - forkedAt.bytes) : 0
   }
 
-  /// Whether the position is the first of a WAL segment, after a recovery by the agent.
+  /// Whether Patroni's `Local timeline=1 lsn=0/4000028` names the first record of a WAL segment.
   ///
   /// With archiving on, a shutdown switches to a new segment, and no line shows how much of the old one was used.
   private static func isPadded(_ lsn: LSN, by line: Occurrence) -> Bool {
@@ -65,8 +61,8 @@ public struct TimelineFork {
     return (refused?.lsn(.endLSN), refused)
   }
 
-  /// The line that shows that the leader is on an older timeline than the member, whose history it cannot contain.
-  private var newerTimeline: Occurrence? {
+  /// The line that shows the leader on an older timeline than the member, so that the member's WAL has diverged.
+  private var leaderOnOlderTimeline: Occurrence? {
     guard let local = occurrences.last(.timelineLocal, member: member, in: window), let own = local.integer(.timeline)
     else { return nil }
     return occurrences.of(.timelineOfLeader, member: member, in: window).first {
@@ -80,7 +76,7 @@ public struct TimelineFork {
       .flatMap { LSN($0) }
   }
 
-  private var ownEnd: (lsn: LSN, by: Occurrence)? {
+  private var endOfOwnWAL: (lsn: LSN, by: Occurrence)? {
     let reported = occurrences.of(.timelineDiverged, .timelineLocal, member: member, in: window)
     return reported.lazy.compactMap { line in line.lsn(.lsn).map { ($0, line) } }.first { $0.0.bytes > 0 }
   }
@@ -89,7 +85,7 @@ public struct TimelineFork {
 extension Changes {
   /// The lines of pg_rewind that show a fork.
   ///
-  /// It names the fork even if the member has no WAL beyond it, and then says so.
+  /// pg_rewind names the fork even if the member has no WAL beyond it, but then adds `no rewind required`.
   package func discardingRewinds(in window: Window) -> [Occurrence] {
     log.occurrences.of(.rewindDiverged, .rewindSucceeded, in: window).filter { line in
       let output = Window(from: line.at, to: line.at).widened(bySeconds: Slack.step)

@@ -9,14 +9,14 @@ public struct TimelineIDs {
   public let by: Occurrence?
 
   /// Lines in which standbys name the primary's timeline.
-  private static let followers: [EventKind] = [.timelineOfLeader, .replicationStreaming, .timelineFetching]
+  private static let standbyReports: [EventKind] = [.timelineOfLeader, .replicationStreaming, .timelineFetching]
 
   public init(of change: LeadershipChange, in whole: Window, _ tracks: ClusterTracks) {
-    // An incident that stays open reaches beyond the next takeover, whose timeline is not its own.
+    // An open incident reaches beyond the next takeover, whose timeline belongs to another change.
     let next = tracks.leadership.terms.first { $0.from > change.acquiredAt && $0.member != change.newPrimary }
     let incident = Window(from: whole.from, to: [whole.to, next.map { $0.from - Slack.tick }].compacted().min())
     let (window, occurrences) = (Window(from: change.faultAt, to: incident.to), tracks.log.occurrences)
-    let reported = occurrences.of(Self.followers, in: window)
+    let reported = occurrences.of(Self.standbyReports, in: window)
       .filter { !$0.isSaidByUpstream && $0.member != change.newPrimary }
     let newest = reported.compactMap { $0.integer(.timeline) }.max()
     let selected =
@@ -40,10 +40,8 @@ public struct TimelineIDs {
 extension Changes {
   /// The last line up to an instant that shows which timeline the cluster was on.
   public func knownTimeline(upTo instant: Instant) -> Occurrence? {
-    log.occurrences.last(
-      [.clusterMemberListed, .replicationStreaming, .timelineOfLeader, .timelineSelected],
-      upTo: instant
-    ) {
+    let kinds: [EventKind] = [.clusterMemberListed, .replicationStreaming, .timelineOfLeader, .timelineSelected]
+    return log.occurrences.last(kinds, upTo: instant) {
       $0.integer(.timeline) != nil && ($0.kind != .timelineSelected || $0.at < instant - Slack.step)
     }
   }
@@ -65,10 +63,8 @@ extension Changes {
       + log.occurrences.of(.timelineDiverged, in: term).filter { $0.reason == .forkedBefore }
     return reported?.fields.integer(.timeline) ?? seen.compactMap { $0.fields.integer(.timeline) }.max()
   }
-}
 
-extension Changes {
-  /// The position in a member's last `redo done at 0/4015E88` within a time.
+  /// The position in a member's last `redo done at 0/3014450` within a window.
   package func endOfReplay(on member: String, in window: Window) -> String? {
     log.occurrences.last(.recoveryRedoDone, member: member, in: window)?[.lsn]
   }

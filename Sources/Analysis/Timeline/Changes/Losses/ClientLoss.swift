@@ -14,7 +14,7 @@ package struct ClientLoss {
   package let source: SourceID
   package let basis: Basis
   package let lower: Int
-  /// Nil if it may have lost more than its log shows.
+  /// Nil if the client may have lost more than its log shows.
   package let upper: Int?
   /// The first and the last write that is lost if the clocks agree; empty if there is none.
   package let lines: [Occurrence]
@@ -32,9 +32,9 @@ struct ClientLossCounter: ReadsChanges {
   /// The client's writes before and after the promotion; `earlier` is not empty.
   private let earlier: ArraySlice<Occurrence>
   private let later: ArraySlice<Occurrence>
-  /// Its usual time between two lines, in seconds.
+  /// The client's usual time between two lines, in seconds.
   private let pace: Double
-  /// Whether it stopped writing around the promotion.
+  /// Whether the client stopped writing around the promotion.
   private let hasPaused: Bool
 
   var changes: Changes { end.changes }
@@ -72,7 +72,7 @@ struct ClientLossCounter: ReadsChanges {
       guard series.fewest(after: fork + Slack.step) > 1 else { return nil }
       return ClientLoss(source: last.source, basis: .uncountable, lower: 0, upper: nil, lines: lines)
     }
-    let latestFork = end.latest + max(clockLead, changes.mostAhead(last.source))
+    let latestFork = end.latest + max(clockLead, changes.maximumClockLead(last.source))
     let proven = tracks.clients.isByShape(last) ? 0 : series.fewest(after: latestFork + Slack.answer)
     let lower = proven > 0 ? proven : fewestLost(in: series, after: end.at + clockLead + clockDoubt)
     // A clock that is behind hides lost writes, but none can have followed the old primary's end.
@@ -121,27 +121,27 @@ struct ClientLossCounter: ReadsChanges {
 
   // MARK: - The client's clock
 
-  /// By how many seconds it may differ from the old primary's although no line shows that.
+  /// By how many seconds the client's clock may differ from the old primary's although no line shows that.
   private var clockDoubt: Double { min(ClusterTracks.usualDoubt, tracks.clockDoubt(between: last, end.line)) }
 
-  /// By how many seconds it is ahead, if it dates writes after the old primary's end.
+  /// By how many seconds the clock is ahead, if the client dates writes after the old primary's end.
   private var clockLead: Double {
     guard let closedAt, last.earliest > closedAt + Slack.answer else { return 0 }
     return last.latest.seconds(since: end.at)
   }
 
-  /// By how many seconds it is behind, if it dates a write to the new primary before the promotion.
+  /// By how many seconds the clock is behind, if the client dates a write to the new primary before the promotion.
   private var shownLag: Double { max(0, later.first.map { end.promotion.seconds(since: $0.latest) } ?? 0) }
 
   // MARK: - The client's log
 
-  /// Whether it logs a failure between its writes to the two primaries.
+  /// Whether the client logs a failure between its writes to the two primaries.
   private var hasFailed: Bool {
     let failures = tracks.clients.writesFailed.after(index: last.index).before(index: later.first?.index ?? .max)
     return failures.contains { $0.source == last.source }
   }
 
-  /// Whether it has a line for each write from the last replayed commit to the old primary's loss.
+  /// Whether the client has a line for each write from the last replayed commit to the old primary's loss.
   private var showsEachWrite: Bool {
     let first = earlier[earlier.startIndex]
     let span = Window(from: min(end.at, last.at) + Slack.tick, to: last.at + Slack.tick)
@@ -150,7 +150,7 @@ struct ClientLossCounter: ReadsChanges {
     else { return false }
     if hasFailed { return true }
     if later.isEmpty { return end.change.faultAt.seconds(since: last.latest) <= Slack.step }
-    // A commit long after its last write may be one of its own from a gap in its log.
+    // A commit long after the client's last logged write may be the client's own, from a gap in its log.
     return end.at.seconds(since: last.latest) <= max(Slack.report, pace)
   }
 }

@@ -2,7 +2,7 @@ package import Model
 
 /// The last commit that a standby had replayed at its promotion; what the old primary confirmed later is lost.
 package struct ReplayEnd: ReadsChanges {
-  /// The line in which the new primary logs it.
+  /// The new primary's `last completed transaction was at log time …`.
   package let line: Occurrence
   package let printed: Instant
   /// `printed`, corrected for the old primary's clock.
@@ -25,7 +25,7 @@ package struct ReplayEnd: ReadsChanges {
     promotion = max(line.at, change.acquiredAt)
   }
 
-  /// With the day if the time of day alone would be taken for one near the promotion.
+  /// The commit's time, with the date if the time of day alone would be taken for one near the promotion.
   package var printedText: String {
     line.at.seconds(since: printed) < Self.halfDay ? printed.timeOfDay : printed.dateAndTime
   }
@@ -45,7 +45,7 @@ package struct ReplayEnd: ReadsChanges {
   /// Whether the new primary's stream broke right after the commit, and the old primary fell silent with it.
   var hasStreamedToEnd: Bool {
     let sign = tracks.agents[change.oldPrimary]?.lastSign(upTo: change.acquiredAt)
-    return change.brokenStream.map { aftermath.contains($0.at) } == true && sign?.at ?? at <= at + Slack.step
+    return change.brokenStream.map { justAfterCommit.contains($0.at) } == true && (sign?.at ?? at) <= at + Slack.step
   }
 
   /// When the old primary closed its port and fell silent, so that it confirmed no more, whatever a client's clock says.
@@ -53,8 +53,8 @@ package struct ReplayEnd: ReadsChanges {
     guard let sign = tracks.agents[change.oldPrimary]?.lastSign(upTo: change.acquiredAt),
       sign.at <= at + Slack.step, sign.at > at - tracks.timing.lateRound
     else { return nil }
-    return tracks.episode(.unreachableUpstream, of: change.newPrimary, in: aftermath)?.because(.refused)?.first.at
+    return tracks.episode(.unreachableUpstream, of: change.newPrimary, in: justAfterCommit)?.because(.refused)?.first.at
   }
 
-  private var aftermath: Window { Window(from: at, to: at + Slack.step) }
+  private var justAfterCommit: Window { Window(from: at, to: at + Slack.step) }
 }
