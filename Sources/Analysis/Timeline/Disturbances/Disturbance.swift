@@ -43,7 +43,7 @@ public struct Disturbance: Hashable, Sendable {
   /// From the first sign until it works again; without an end if the log does not show that.
   public var window: Window
   public var evidence: [Occurrence]
-  /// Its place among all of the log.
+  /// The index among all disturbances of the log.
   package internal(set) var number = 0
   /// Whether a shortage is on a member that was known not to lead.
   var isOnStandby = false
@@ -87,6 +87,6 @@ public struct Disturbance: Hashable, Sendable {
   /// Whether no member has logged a stop of the whole stack.
   package var isPresumedStop: Bool { kind == .stackStop && evidence.allSatisfy { $0.member == nil } }
 
-  /// Whether all that shows it is that members found the lock free.
+  /// Whether the only evidence is that members found the lock free, as in Patroni's `Lock owner: None; I am pg1`.
   public var isFreeLock: Bool { [.agentLockOwner, .candidateRefused].contains(evidence.first?.kind) }
 }

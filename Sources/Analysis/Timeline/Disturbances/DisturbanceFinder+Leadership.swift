@@ -7,7 +7,7 @@ extension DisturbanceFinder {
     let failure = occurrences.last(.promotionFailed, member: change.newPrimary, in: soon)
     let after = Window(from: failure?.at ?? change.acquiredAt - Slack.stamp, to: nil)
     let spans = tracks.servers[change.newPrimary]?.writableSpans ?? []
-    // Its own heartbeat may come before the first line in which others name it.
+    // The new leader's own heartbeat may come before the first line in which other members name it.
     let isAtWork = spans.last(upTo: change.acquiredAt).map { $0.to == nil && failure == nil } ?? false
     let isBeforeItsLog = changes.isBeforeLog(of: change.newPrimary, change.acquiredAt)
     let writable =
@@ -20,7 +20,7 @@ extension DisturbanceFinder {
     }
     let around = Window(from: change.acquiredAt, to: change.acquiredAt).widened(bySeconds: tracks.timing.failover)
     let isSeen = occurrences.list(ofMember: change.newPrimary).within(around).contains {
-      $0.role == .agent && follower == nil || $0.role == .server && $0.event.isRecord
+      ($0.role == .agent && follower == nil) || ($0.role == .server && $0.event.isRecord)
     }
     let unseen = isSeen || failure != nil ? nil : change.acquiredAt
     return Disturbance(
@@ -47,14 +47,15 @@ extension DisturbanceFinder {
         let window = Window(from: lossBefore(after, of: member, since: before.from), to: back?.from ?? standby?.at)
         // A loss after which another member became leader belongs to that change.
         let near = changes.within(Window(from: after.from - Slack.stamp, to: back?.from))
-        guard !near.contains(where: { $0.oldPrimary == member }), !isFounding(at: after.from) else { return nil }
+        guard !near.contains(where: { $0.oldPrimary == member }), !isBootstrapping(at: after.from) else { return nil }
         return Disturbance(.primaryInterruption, of: member, in: window, by: [after.began, standby])
       }
     }
   }
 
-  /// Interruptions that had begun before the log: a leader that promotes itself again had not been primary, and one
-  /// that releases the lock without a successor leaves the cluster without a primary.
+  /// Interruptions whose beginning the server's log does not show.
+  ///
+  /// A leader that promotes itself again had not been primary, and a release without a successor leaves no primary.
   func unseenInterruptions() -> [Disturbance] {
     let held = occurrences.of(.leaderAcquired).filter { $0.reason == .held }
     let anew = held.prefix(1).compactMap { lock -> Disturbance? in
@@ -64,7 +65,7 @@ extension DisturbanceFinder {
         history.writableSpans.first.map({ $0.from >= lock.at }) ?? true
       else { return nil }
       let back = history.writableSpans.first?.from
-      // Without its rounds, nothing shows that it had not been at work until shortly before.
+      // Without the agent's heartbeats, the server may have been working until shortly before.
       let heard = silences.lateStart(of: member) ?? log.firstAt
       let isWatched = tracks.agents[member]?.logsRounds == true
       let from = isWatched ? min(heard, lock.at) : max(heard, lock.at - tracks.timing.round)
@@ -100,8 +101,7 @@ extension DisturbanceFinder {
     return beat ?? write ?? longWait(before: bootstrap, on: member)
   }
 
-  /// A member without data logs "waiting for leader to bootstrap" for as long as the DCS knows a cluster; in a new
-  /// project it waits only for another member's bootstrap.
+  /// Patroni's `waiting for leader to bootstrap` long before any bootstrap, which shows an older cluster in the DCS.
   private func longWait(before bootstrap: Occurrence, on member: String) -> Occurrence? {
     let earlier = Window.upTo(bootstrap.at - tracks.timing.ttl)
     guard !occurrences.contains(.bootstrapStarted, .bootstrapFailed, in: earlier) else { return nil }
@@ -148,10 +148,8 @@ extension DisturbanceFinder {
   }
 
   /// Whether a bootstrap that will succeed is under way; it restarts its server before anyone can use it.
-  private func isFounding(at instant: Instant) -> Bool {
-    guard let first = tracks.lock.spans.first(where: { $0.state != .free }), first.from > instant else {
-      return false
-    }
+  private func isBootstrapping(at instant: Instant) -> Bool {
+    guard let first = tracks.lock.spans.first(where: { $0.state != .free }), first.from > instant else { return false }
     return occurrences.contains(.bootstrapStarted, in: .upTo(instant)) && occurrences.contains(.bootstrapSucceeded)
   }
 
@@ -172,21 +170,21 @@ extension DisturbanceFinder {
   /// The last leader stops logging for good, and others report that it is missing.
   func silentLeader() -> [Disturbance] {
     guard let term = leadership.terms.last, let agent = tracks.agents[term.member] else { return [] }
-    guard let last = agent.signs.last else { return unseenLeader(term) }
+    guard let last = agent.signs.last else { return lostLeaderWithoutLog(term) }
     let loss = PrimaryLoss(of: term.member, before: log.lastAt, after: term.from, changes: conditions.changes)
-    // A pooler's lost connection alone can have many reasons, so others have to miss the leader as well.
-    let missed = loss.evidence.filter { $0.kind != .poolerServerClosed }
-    let seen = tracks.lastSeen(term.member) ?? last.at
-    let isWitnessed = silences.silence(of: term.member)?.meaning ?? .witnessed == .witnessed
+    // A pooler's lost connection alone can have many reasons, so another program has to report the loss as well.
+    let reports = loss.evidence.filter { $0.kind != .poolerServerClosed }
+    let seen = max(last.at, tracks.lastSeen(term.member) ?? last.at)
+    let isWitnessed = (silences.silence(of: term.member)?.meaning ?? .witnessed) == .witnessed
+    let isLongSilent = isWitnessed && log.lastAt > seen + agent.pace.silence
     guard tracks.serverState(of: term.member, at: log.lastAt).isWritable,
-      changes.isMissedByAll(term) || isWitnessed && log.lastAt > max(last.at, seen) + agent.pace.silence,
-      missed.contains(where: { $0.at > max(last.at, seen) - Slack.stamp })
+      changes.isMissedByAll(term) || isLongSilent, reports.contains(where: { $0.at > seen - Slack.stamp })
     else { return [] }
     return [Disturbance(.primaryInterruption, of: term.member, in: Window(from: loss.at, to: nil), by: loss.evidence)]
   }
 
   /// A leader without a log of its own that others neither reach nor name any more.
-  private func unseenLeader(_ term: LeaderTerm) -> [Disturbance] {
+  private func lostLeaderWithoutLog(_ term: LeaderTerm) -> [Disturbance] {
     let end = log.lastAt
     let renewed = tracks.lastRenewal(by: term.member, upTo: end)
     let named = renewed?.advanced(bySeconds: tracks.timing.ttl) ?? term.from
@@ -228,7 +226,7 @@ extension DisturbanceFinder {
   func leadersWithoutStore() -> [Disturbance] {
     let lines = occurrences.of(.leaderDemoting, .leaderDemoted, .dcsFailsafe, .leaderKept)
     var result: [Disturbance] = []
-    for occurrence in lines where occurrence.isFailsafe || isOwnStep(occurrence) {
+    for occurrence in lines where occurrence.isFailsafe || isStepDownForStore(occurrence) {
       guard let member = occurrence.member else { continue }
       if let last = result.indices.last,
         result[last].window.widened(bySeconds: tracks.timing.ttl).contains(occurrence.at)
@@ -251,9 +249,9 @@ extension DisturbanceFinder {
     return result
   }
 
-  /// Whether a leader steps down because of the DCS; if it had been replaced before, it only notices that late.
-  private func isOwnStep(_ step: Occurrence) -> Bool {
-    guard step.isForWantOfStore else { return false }
+  /// Whether the DCS makes a leader step down; a leader that had been replaced before only notices its loss late.
+  private func isStepDownForStore(_ step: Occurrence) -> Bool {
+    guard step.isDemotionForStoreFailure else { return false }
     guard step.reason == .renewFailed else { return true }
     // A search may have left out the takeover, so only the DCS's own trouble shows that it was at fault.
     if tracks.coverage.routine.isSearchResult, !occurrences.hasStoreTrouble(around: step.at) { return false }
@@ -290,10 +288,7 @@ extension DisturbanceFinder {
   /// A heartbeat of another leader while the member accepted writes without having taken the lock.
   private func leaderBeat(besides member: String, in span: ServerSpan, from began: Occurrence) -> Occurrence? {
     guard let leader = conditions.writableLeader(at: span.from), leader != member else { return nil }
-    let near = Window(
-      from: span.from - tracks.timing.handover,
-      to: (span.to ?? span.from).advanced(bySeconds: tracks.timing.ttl)
-    )
+    let near = Window(from: span.from - tracks.timing.handover, to: (span.to ?? span.from) + tracks.timing.ttl)
     guard !leadership.terms.contains(where: { $0.member == member && near.contains($0.from) }) else { return nil }
     // Without an agent, the leader's checkpoints show that it still runs, and only a former primary is known to be of
     // the same cluster.
@@ -304,8 +299,7 @@ extension DisturbanceFinder {
     let signs = beats.isEmpty && isFormer ? occurrences.of(.serverCheckpoint, member: leader) : beats
     return signs.within(span.window.widened(bySeconds: Slack.stamp)).first { beat in
       let doubt = tracks.clockDoubt(between: beat, began)
-      let leads =
-        beats.isEmpty ? tracks.serverState(of: leader, at: beat.at).isWritable : beat.statedRole == .leader
+      let leads = beats.isEmpty ? tracks.serverState(of: leader, at: beat.at).isWritable : beat.statedRole == .leader
       return leads && beat.earliest > span.from.advanced(bySeconds: Slack.burst + doubt)
     }
   }

@@ -6,24 +6,24 @@ extension DisturbanceFinder {
   func routing() -> [Disturbance] {
     tracks.proxies.withoutServer.compactMap { span in
       // A proxy has no server until its first checks after a start; that is no outage, unless a client had got through.
-      let learns = tracks.proxies.starts.contains { start in
+      let awaitsFirstChecks = tracks.proxies.starts.contains { start in
         let age = span.window.from.seconds(since: start.at)
-        return age >= -Slack.stamp && age < ProxyTime.checks && isFirst(start)
-          && tracks.clients.writesSucceeded.within(Window(from: start.at, to: max(start.at, span.window.from)))
-            .isEmpty
+        guard age >= -Slack.stamp, age < ProxyTime.checks, isFirstStart(start) else { return false }
+        return tracks.clients.writesSucceeded.within(Window(from: start.at, to: max(start.at, span.window.from)))
+          .isEmpty
       }
       // Nor is the wait for the first checks of a cluster that has just been created.
       let creation = span.window.to.map {
         Window(from: max(span.window.from - Slack.step, $0 - tracks.timing.failover), to: $0)
       }
       let awaitsCreation = creation.map { occurrences.contains(.bootstrapSucceeded, in: $0) } ?? false
-      guard !learns, !awaitsCreation else { return nil }
+      guard !awaitsFirstChecks, !awaitsCreation else { return nil }
       return Disturbance(.routing, in: span.window, by: [span.by])
     }
   }
 
-  /// Lines without times are in no source's coverage, so the earlier checks are looked up, too.
-  private func isFirst(_ start: Occurrence) -> Bool {
+  /// Whether a start is the proxy's first; coverage omits lines without times, so earlier checks are looked up, too.
+  private func isFirstStart(_ start: Occurrence) -> Bool {
     let before = start.at - Slack.stamp
     let check = occurrences.last(.proxyServerUp, .proxyServerDown, in: .upTo(before))
     return lastLogTime(of: start.source, before: before) == nil && check?.source != start.source
@@ -45,9 +45,9 @@ extension DisturbanceFinder {
       let before = lastLine ?? untimedEnd(before: start, among: startsAndEnds)
       guard let earlier = before ?? (isNewProcess ? start.at : nil) else { continue }
       if let last = result.last, last.window.widened(bySeconds: Slack.report).contains(start.at) { continue }
-      let stops = tracks.proxies.stops.filter {
-        $0.source == start.source && $0.at >= run ?? $0.at && $0.at <= start.at
-          && start.at.seconds(since: $0.at) < RuntimeTime.restartDelay
+      let stops = tracks.proxies.stops.filter { stop in
+        guard stop.source == start.source, stop.at >= (run ?? stop.at) else { return false }
+        return stop.at <= start.at && start.at.seconds(since: stop.at) < RuntimeTime.restartDelay
       }
       let exit = occurrences.last(.runtimeExited, in: Window(from: earlier, to: start.at)).flatMap {
         $0[.name]?.isContainer(ofSource: log.name(of: start.source)) == true ? $0 : nil
@@ -55,12 +55,13 @@ extension DisturbanceFinder {
       // A reload stops only single listeners of the old worker, while a real stop ends the whole process.
       let hasEnded = stops.contains { $0[.frontend] == nil } || exit != nil
       let areClientsHurt = hurtsClients(from: stops.first?.at ?? earlier, to: start.at)
-      guard areClientsHurt ?? (hasEnded || isNewProcess && start.source == onlyProxy) else { continue }
-      let used = tracks.clients.outages.of(.write, overlapping: Window(from: start.at, to: start.at)).first?
-        .lastGood?.at
+      let isRestart = hasEnded || (isNewProcess && start.source == onlyProxy)
+      guard areClientsHurt ?? isRestart else { continue }
+      let moment = Window(from: start.at, to: start.at)
+      let lastWrite = tracks.clients.outages.of(.write, overlapping: moment).first?.lastGood?.at
       // A proxy that is killed logs nothing, so without a client only its new start has a time.
       let missed = missedTakeover(before: start, since: earlier)
-      let unlogged = areClientsHurt == nil ? missed ?? start.at : max(earlier, used ?? earlier)
+      let unlogged = areClientsHurt == nil ? missed ?? start.at : max(earlier, lastWrite ?? earlier)
       let from = [stops.last?.at, exit?.at].compactMap { $0 }.min() ?? unlogged
       result.append(Disturbance(.proxyRestart, in: Window(from: from, to: start.at), by: [stops.last, start]))
     }
@@ -85,15 +86,12 @@ extension DisturbanceFinder {
     return start.at.seconds(since: end.at) <= Horizon.memory ? end.at : nil
   }
 
-  /// The search passes no more ends of other programs, which keeps a flood of starts linear.
+  /// Limits the search backwards, so that a flood of starts takes linear time.
   private static let mostEndsInBetween = 64
 
   /// Whether clients' writes stopped around a span; nil without client lines.
   private func hurtsClients(from start: Instant, to end: Instant) -> Bool? {
-    let span = Window(
-      from: max(start, end - RuntimeTime.restartDelay).advanced(bySeconds: -Slack.client),
-      to: end + ClientTime.timeout
-    )
+    let span = Window(from: max(start, end - RuntimeTime.restartDelay) - Slack.client, to: end + ClientTime.timeout)
     guard tracks.clients.areThere(in: span) else { return nil }
     if !tracks.clients.outages.of(.write, overlapping: span).isEmpty { return true }
     let moment = Window(from: end, to: end)
@@ -112,22 +110,21 @@ extension DisturbanceFinder {
       if let host, occurrences.contains(.runtimeExited, member: host, in: down.window) { return false }
       guard let member = tracks.poolers.members[down.by.source] else { return !startsWithMember(down.by) }
       let around = down.window.widened(bySeconds: Slack.report)
-      return [down.window.from, down.window.to ?? log.lastAt].allSatisfy {
+      let isOnLeader = [down.window.from, down.window.to ?? log.lastAt].allSatisfy {
         leadership.leader(at: $0) == member
       }
-        && !occurrences.contains(.serverStarting, member: member, in: around)
+      return isOnLeader && !occurrences.contains(.serverStarting, member: member, in: around)
     }.map { Disturbance(.poolerDown, in: $0.window, by: [$0.by]) }
   }
 
   /// In a stream without names, a pooler that starts together with a server is taken for that member's own.
   private func startsWithMember(_ line: Occurrence) -> Bool {
     let soon = Window(from: line.at, to: line.at + Slack.report)
-    return line.kind == .poolerStarting
-      && log.directory.members.contains(where: log.directory.isMixed)
+    return line.kind == .poolerStarting && log.directory.members.contains(where: log.directory.isMixed)
       && occurrences.of(.serverStarting, in: soon).contains { $0.source == line.source }
   }
 
-  /// A proxy or a pooler that ended for good, and that clients miss or cannot do without.
+  /// A proxy or a pooler that ended for good, if clients failed afterwards or have no other one to use.
   func lostEntrances() -> [Disturbance] {
     [ComponentRole.pooler, .proxy].compactMap { program in
       guard let end = conditions.lostEntrance(program),
@@ -137,13 +134,12 @@ extension DisturbanceFinder {
     }
   }
 
-  /// A pooler that rejects many clients in a short time; wrong passwords and database names are the clients' own
-  /// mistakes.
+  /// A pooler that rejects many clients in a short time, other than for a wrong password or database name.
   func poolerComplaints(besides exhausted: [Disturbance]) -> [Disturbance] {
-    let own: Set<Reason> = [.waitTimeout, .loginTimeout, .serverLogin, .tooMany]
+    let poolerFaults: Set<Reason> = [.waitTimeout, .loginTimeout, .serverLogin, .tooMany]
     let complaints = tracks.poolers.clientsFailed.filter { line in
       let earlier = exhausted[..<exhausted.partitioningIndex { $0.start > line.at }].last
-      return own.contains(line.reason ?? .other) && earlier?.window.contains(line.at) != true
+      return poolerFaults.contains(line.reason ?? .other) && earlier?.window.contains(line.at) != true
         && !tracks.poolers.lacksDatabase(line)
         && tracks.poolers.members[line.source].map { leadership.leader(at: line.at) == $0 } ?? true
     }
@@ -160,7 +156,7 @@ extension DisturbanceFinder {
         primary.from <= max(line.at - age, log.firstAt)
       else { return false }
       let reached = poolers.serverConnected.last(upTo: line.at - age)?.at ?? log.firstAt
-      // Of the attempts that failed later, only the next ones can have begun before.
+      // Of the server connections that failed later, only the next few can have begun before the client's timeout.
       return !poolers.failedAttempts.after(reached).prefix(8).contains { $0.began <= line.at }
     }
     return groups(.poolExhausted, of: waits).filter { $0.evidence.clients >= 2 }.map { found in

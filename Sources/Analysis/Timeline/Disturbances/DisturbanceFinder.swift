@@ -30,7 +30,7 @@ struct DisturbanceFinder: ReadsConditions {
     return all
   }
 
-  /// Adds each stop of the whole stack, with which the losses that only a silence dates begin, so that all are one incident.
+  /// Adds each stop of the whole stack, and moves losses dated only by a silence to that stop, to form one incident.
   private func withStackStops(_ found: [Disturbance]) -> [Disturbance] {
     guard !tracks.stackStops.isEmpty else { return found }
     let losses = found.filter { $0.stopsWrites && !$0.isCrash }.sorted { $0.start < $1.start }
@@ -47,7 +47,7 @@ struct DisturbanceFinder: ReadsConditions {
       }
   }
 
-  /// The stop lasts for as long as there is no primary; a loss that no member has logged comes with it.
+  /// The stop, which lasts while there is no primary, and the primary's loss if no member has logged it.
   private func disturbances(of stop: StackStop, among losses: [Disturbance]) -> [Disturbance] {
     let reach = tracks.timing.round + Slack.step + RuntimeTime.stopGrace
     let begun = losses[..<losses.partitioningIndex { $0.start > stop.at + reach }]
@@ -80,19 +80,11 @@ struct DisturbanceFinder: ReadsConditions {
     else { return false }
     let before = Window.upTo(found.start - Slack.tick)
     let areChecksDue = !startup.contains(end + ProxyTime.poolerAttempt)
-    return !occurrences.contains(
-      found.kind == .routing ? .proxyServerUp : .agentHeartbeat,
-      member: found.member,
-      in: before
-    )
-      && !occurrences.contains(
-        .serverStartFailed,
-        .timelineDiverged,
-        .runtimeExited,
-        member: found.member,
-        in: .upTo(end)
-      )
-      && (found.kind != .routing || found.window.to != nil || !areChecksDue)
+    if found.kind == .routing, found.window.to == nil, areChecksDue { return false }
+    let signOfWork: EventKind = found.kind == .routing ? .proxyServerUp : .agentHeartbeat
+    if occurrences.contains(signOfWork, member: found.member, in: before) { return false }
+    let failures: [EventKind] = [.serverStartFailed, .timelineDiverged, .runtimeExited]
+    return !occurrences.contains(failures, member: found.member, in: .upTo(end))
   }
 
   // MARK: - Replicas
@@ -106,8 +98,7 @@ struct DisturbanceFinder: ReadsConditions {
   private func upstreamComplaints() -> [Disturbance] {
     let lines = occurrences.of(.replicationWALMissing)
     guard lines.allSatisfy(\.isSaidByUpstream), let first = lines.first, let last = lines.last,
-      last.at.seconds(since: first.at) >= Horizon.trouble
-        || log.lastAt.seconds(since: last.at) < Horizon.trouble
+      last.at.seconds(since: first.at) >= Horizon.trouble || log.lastAt.seconds(since: last.at) < Horizon.trouble
     else { return [] }
     return [Disturbance(.replicaTrouble, in: Window(from: first.at, to: nil), by: [first, last])]
   }
@@ -146,7 +137,7 @@ struct DisturbanceFinder: ReadsConditions {
     return result
   }
 
-  /// In a host's journal, the bare output of a tool or of Python may be any program's if the agent works as usual.
+  /// Whether a line without a log prefix in a host's journal may be another program's, as the agent works as usual.
   private func mayBeForeign(_ line: Occurrence) -> Bool {
     guard line.role == .agent, line.event.level == nil, let framing = log.sources[line.source]?.framing,
       framing.isOfHost
@@ -163,7 +154,7 @@ struct DisturbanceFinder: ReadsConditions {
   /// Whether a problem may not be over: the log ends with it, or nothing shows that the primary serves clients again.
   private func isOpen(_ found: Disturbance) -> Bool {
     if found.kind == .transactionIDsExhausted, let end = found.window.to {
-      // Only a client's write shows its end, and without one it would swallow every later incident.
+      // Only a client's write shows the end of a wraparound stop, which would otherwise absorb every later incident.
       let changes = [leadership.terms.last?.from, found.member.flatMap { tracks.servers[$0]?.spans.last?.from }]
       if changes.contains(where: { $0 ?? end > end }) { return false }
     }
@@ -177,16 +168,15 @@ struct DisturbanceFinder: ReadsConditions {
     }
     let age = log.lastAt.seconds(since: end)
     let isRefusal = found.kind == .poolerFailing || found.kind == .poolExhausted
-    guard isRefusal else {
-      return age < Self.lull && found.evidence.count > 2 || age < Slack.step && conditions.signOfWrites == nil
-    }
-    return (age < Slack.step || tracks.goesOn(found.evidence)) && conditions.signOfWrites == nil
+    if !isRefusal, age < Self.lull, found.evidence.count > 2 { return true }
+    let lastsToEnd = age < Slack.step || (isRefusal && tracks.goesOn(found.evidence))
+    return lastsToEnd && conditions.signOfWrites == nil
   }
 
   /// Failed operations of clients; a mere pause counts only as a part of another problem.
   private func clientOutages() -> [Disturbance] {
     conditions.tracks.clients.outages.all.filter { !$0.isBeforeFirstUse && !$0.isAbandoned }.compactMap { outage in
-      guard outage.operation == .write || outage.failures.count > 1 && !outage.isByShape else { return nil }
+      guard outage.operation == .write || (outage.failures.count > 1 && !outage.isByShape) else { return nil }
       let evidence = [outage.lastGood] + outage.failures.prefix(4).map(Optional.some) + [outage.firstGood]
       var window = outage.window
       if silences.isCut(outage) { window.to = outage.failures.last?.at }

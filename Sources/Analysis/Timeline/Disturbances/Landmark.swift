@@ -18,10 +18,10 @@ package enum Landmark: Hashable, Sendable {
 
   /// Whether the trouble of a standby cannot account for it.
   ///
-  /// A member that cannot follow a new timeline is that trouble.
+  /// A standby that cannot follow a new timeline is accounted for by its own disturbance.
   package var concernsPrimary: Bool {
     switch self {
-    case .promotion(let promotion): !promotion.isHearsay || promotion.isFollowed
+    case .promotion(let promotion): !promotion.isReportedByFollower || promotion.isFollowed
     case .announcement: true
     case .split: false
     }
@@ -36,7 +36,7 @@ package struct LandmarkFinder: ReadsConditions {
   package var landmarks: [Landmark] {
     let splits = log.occurrences.of(.timelineDiverged).filter(\.statesSplit) + changes.discardingRewinds(in: .always)
     let all =
-      tracks.promotions.filter(isOwn).map(Landmark.promotion) + splits.map(Landmark.split)
+      tracks.promotions.filter(isOfThisCluster).map(Landmark.promotion) + splits.map(Landmark.split)
       + log.occurrences.of(.operatorAnswered).filter(\.announcesLeader).map(Landmark.announcement)
     return all.filter { !tracks.leadership.outsiders.contains($0.line.member ?? "") }.sorted {
       $0.line.index < $1.line.index
@@ -44,14 +44,14 @@ package struct LandmarkFinder: ReadsConditions {
   }
 
   /// A standby cluster follows the timelines of its source, whose promotions are no incident here.
-  private func isOwn(_ promotion: Promotion) -> Bool {
-    let isOfSource = promotion.isHearsay && conditions.isStandbyCluster(at: promotion.line.at)
-    return !isOfSource && !isFounding(promotion) && !isLateEcho(promotion)
+  private func isOfThisCluster(_ promotion: Promotion) -> Bool {
+    let isOfSource = promotion.isReportedByFollower && conditions.isStandbyCluster(at: promotion.line.at)
+    return !isOfSource && !isFounding(promotion) && !isLateReport(promotion)
   }
 
   /// Whether a member that was away only learns of a takeover that other lines have shown at its time.
-  private func isLateEcho(_ promotion: Promotion) -> Bool {
-    guard promotion.isHearsay else { return false }
+  private func isLateReport(_ promotion: Promotion) -> Bool {
+    guard promotion.isReportedByFollower else { return false }
     let absence = Window(from: promotion.since?.at ?? log.firstAt, to: promotion.line.at - Slack.report)
     return tracks.leadership.terms.within(absence).contains { $0.beginning != .found && $0.began != promotion.since }
   }
@@ -67,7 +67,7 @@ package struct LandmarkFinder: ReadsConditions {
     return isRestored || log.occurrences.contains(.bootstrapSucceeded, member: member, in: bootstrap)
   }
 
-  /// What landmarks prove that no reader has claimed.
+  /// The disturbances for landmarks that no incident accounts for.
   ///
   /// `number` tells them from the disturbances that the readers have found.
   package func disturbances(provenBy landmarks: [Landmark], number: Int) -> [Disturbance] {

@@ -18,9 +18,8 @@ extension ReplicaTrouble {
     }
   }
 
-  /// Replay that is paused until somebody changes a setting, and data that pg_rewind could not reset, so that the
-  /// member needs a new copy.
-  var deadEnds: [Disturbance] {
+  /// States that need an operator: replay that is paused until a setting is changed, and a failed pg_rewind.
+  var stuckRecoveries: [Disturbance] {
     let pauses = occurrences.of(.recoveryPaused, member: member).filter { $0.reason == .parameters }
     return [pauses, occurrences.of(.rewindFailed, member: member)].compactMap { lines in
       lines.first { !isLeader(at: $0.at) }.map { trouble(from: $0.at, to: recovery(after: $0.at), by: $0) }

@@ -25,12 +25,8 @@ extension ReplicaTrouble {
 
   /// Whether an agent that starts with the log finds its server stopped, starts it and has it promoted.
   private func isStartOfLeader(_ sign: Occurrence) -> Bool {
-    sign.kind == .agentServerDown
-      && occurrences.contains(
-        .leaderAcquired,
-        member: member,
-        in: Window(from: sign.at, to: sign.at + tracks.timing.failover)
-      )
+    let soon = Window(from: sign.at, to: sign.at + tracks.timing.failover)
+    return sign.kind == .agentServerDown && occurrences.contains(.leaderAcquired, member: member, in: soon)
   }
 
   /// Whether a starting agent found the replica's server stopped, which then had stopped earlier.
@@ -51,41 +47,35 @@ extension ReplicaTrouble {
     return nil
   }
 
-  /// A replica that stopped logging for good, and that its leader or a proxy misses.
+  /// A replica that stopped logging for good, and whose loss another member or a proxy reports.
   var silences: [Disturbance] {
     guard conditions.silences.isLost(member), let last = tracks.agents[member]?.signs.last,
       !isLeader(at: last.at), tracks.serverState(of: member, at: last.at) == .recovery
     else { return [] }
-    // Who misses it later may miss one whose log ended earlier.
+    // Only a prompt report counts: after a later one, the replica may have run on beyond the end of its log file.
     let window = Window(from: last.at, to: last.at + ServerTime.lossNoticed)
-    let missed = occurrences.of(.replicationSenderStopped, .candidatePeerUnreachable, in: window).first { line in
+    let peerReport = occurrences.of(.replicationSenderStopped, .candidatePeerUnreachable, in: window).first { line in
       line.member != member
         && (line.kind == .replicationSenderStopped || line[.member].flatMap(log.directory.canonical) == member)
     }
-    // A check that fails with an answer shows a running agent.
-    let check = tracks.proxies.transitions.last { $0.member == member }.flatMap { check in
+    // A health check that fails with an HTTP answer shows a running agent, so only a failed connection counts.
+    let failedCheck = tracks.proxies.transitions.last { $0.member == member }.flatMap { check in
       !check.isUp && window.contains(check.at) && check.by.shows(.checkUnconnected) ? check.by : nil
     }
-    return (missed ?? check).map { [trouble(from: last.at, to: nil, by: last, $0)] } ?? []
+    return (peerReport ?? failedCheck).map { [trouble(from: last.at, to: nil, by: last, $0)] } ?? []
   }
 
-  /// Whether somebody or the agent ordered the stop: for a restart, a copy or a rewind.
+  /// Whether an operator or the agent ordered the stop: for a restart, a copy or a rewind.
   private func isOrdered(at instant: Instant) -> Bool {
-    let window = Window(
-      from: instant - tracks.timing.retryTimeout,
-      to: instant + tracks.timing.retryTimeout
-    )
-    let reinit = occurrences.of(
-      .operatorRequested,
-      .operatorCommand,
-      in: window.widened(bySeconds: tracks.timing.slowRound)
-    )
-    .contains { [.reinit, .restart].contains($0.action) }
+    let window = Window(from: instant - tracks.timing.retryTimeout, to: instant + tracks.timing.retryTimeout)
+    let wider = window.widened(bySeconds: tracks.timing.slowRound)
+    let requests = occurrences.of(.operatorRequested, .operatorCommand, in: wider)
+    let isRequested = requests.contains { [.reinit, .restart].contains($0.action) }
     // A restart to follow a new leader that never ends is trouble all the same.
-    let follows =
+    let followsNewLeader =
       occurrences.of(.agentTaskRunning, member: member, in: window).contains { $0.reason == .follow }
       && recovery(after: instant).map { $0.seconds(since: instant) <= ServerTime.restart } == true
-    return reinit || follows || isBeingBuilt(at: instant)
+    return isRequested || followsNewLeader || isBeingBuilt(at: instant)
       || occurrences.contains(.cloneDataRemoved, .rewindStarted, .agentRestart, member: member, in: window)
   }
 

@@ -23,18 +23,14 @@ extension ReplicaTrouble {
 
   /// Leaves out single damaged pages, which only fail queries, and timelines that the upstream gets a moment later.
   private func isRelevant(_ sign: Occurrence) -> Bool {
-    switch sign.kind {
+    let retry = Window(from: sign.at, to: sign.at + ServerTime.archiveRetry)
+    return switch sign.kind {
     case .faultDataCorrupt: sign.reason != .page && sign.reason != .other
     case .timelineDiverged where sign.reason == .notInHistory: recovery(after: sign.at) == nil
     case .replicationSlotLost: !sign.isOfLogicalSlot
-    case .replicationAhead: tracks.isLastingLead(sign)
+    case .replicationAhead: tracks.staysAheadOfUpstream(sign)
     case .replicationWALMissing:
-      !tracks.isOvercome(sign)
-        || !occurrences.contains(
-          .recoveryRestored,
-          member: member,
-          in: Window(from: sign.at, to: sign.at + ServerTime.archiveRetry)
-        )
+      !tracks.isOvercome(sign) || !occurrences.contains(.recoveryRestored, member: member, in: retry)
     default: !tracks.isOvercome(sign)
     }
   }
@@ -50,7 +46,7 @@ extension ReplicaTrouble {
 
   /// A standby that keeps trying to get past one position in the WAL, up to the end of the log.
   ///
-  /// One that is fed from the archive waits, too, but at one position after the other.
+  /// A standby that restores from the archive waits, too, but its position advances.
   var standstills: [Disturbance] {
     let stream = tracks.replication[member]?.streams.last
     guard stream.map({ $0.to != nil }) ?? true else { return [] }
@@ -80,12 +76,10 @@ extension ReplicaTrouble {
     var result: [Disturbance] = []
     for failure in signs where !isLeader(at: failure.at) {
       if let last = result.last, last.window.contains(failure.at) { continue }
-      guard let leader = tracks.leadership.leader(at: failure.at), isWorking(leader, after: failure)
-      else { continue }
+      guard let leader = tracks.leadership.leader(at: failure.at), isWorking(leader, after: failure) else { continue }
       let end = recovery(after: failure.at)
       // A stream that times out had been dead for long before.
-      let isLong =
-        (end ?? log.lastAt).seconds(since: failure.at) > Self.patience || hasTimedOut(failure, on: leader)
+      let isLong = (end ?? log.lastAt).seconds(since: failure.at) > Self.patience || hasTimedOut(failure, on: leader)
       guard isLong, !isBeingBuilt(at: failure.at) else { continue }
       let pause = tracks.standstill(endedBy: failure)
       result.append(trouble(from: pause?.last.at ?? failure.at, to: end, by: pause?.last, failure))
@@ -104,14 +98,13 @@ extension ReplicaTrouble {
     guard let broken = MemberAtEnd(member, in: conditions).replication, broken.state == .broken,
       let leader = tracks.leadership.terms.last?.member, leader != member,
       let primary = tracks.servers[leader]?.writableSpans.last, primary.to == nil, primary.from > broken.from,
-      tracks.agents[member]?.lastSign(upTo: log.lastAt)?.at ?? primary.from > primary.from
-        + tracks.timing.ttl
+      (tracks.agents[member]?.lastSign(upTo: log.lastAt)?.at ?? primary.from) > primary.from + tracks.timing.ttl
     else { return [] }
     return [trouble(from: primary.from, to: nil, by: broken.began)]
   }
 
   /// A lag of up to one WAL segment is normal, in MB.
-  private static let bearableLag = 16
+  private static let normalLag = 16
 
   /// A replica that listings show far behind for longer than a moment.
   var lags: [Disturbance] {
@@ -125,10 +118,10 @@ extension ReplicaTrouble {
     return [Disturbance(.replicaLag, of: member, in: Window(from: first.at, to: end?.at), by: [first, last])]
   }
 
-  private func isBehind(_ listed: Occurrence) -> Bool { (listed.integer(.lag) ?? 0) > Self.bearableLag }
+  private func isBehind(_ listed: Occurrence) -> Bool { (listed.integer(.lag) ?? 0) > Self.normalLag }
 }
 
 extension Occurrence {
   /// Whether a line about a lost slot shows it to be a logical one; a standby's WAL receiver would end with FATAL.
-  public var isOfLogicalSlot: Bool { shows(.logicalSlot) || !isSaidByUpstream && event.level == .error }
+  public var isOfLogicalSlot: Bool { shows(.logicalSlot) || (!isSaidByUpstream && event.level == .error) }
 }

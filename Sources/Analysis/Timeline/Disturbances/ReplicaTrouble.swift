@@ -7,10 +7,10 @@ struct ReplicaTrouble: ReadsConditions {
 
   var occurrences: Occurrences { log.occurrences }
 
-  /// All of it; what overlaps is one trouble.
+  /// All of the member's disturbances, with overlapping ones merged.
   var all: [Disturbance] {
     var merged: [Disturbance] = []
-    let found = [downs, silences, longStarts, deadEnds, failures, breaks, leftBehind, standstills].joined()
+    let found = [downs, silences, longStarts, stuckRecoveries, failures, breaks, leftBehind, standstills].joined()
     for next in found.sorted(by: { $0.start < $1.start }) {
       if let last = merged.indices.last, merged[last].window.overlaps(next.window) {
         merged[last].evidence += next.evidence
@@ -45,9 +45,7 @@ struct ReplicaTrouble: ReadsConditions {
     let stream = tracks.replication[member]?.lastingStream(after: instant)
     let leads = tracks.servers[member]?.writableSpans.first(after: instant)?.from
     if let found = [stream, leads].compactMap({ $0 }).min() { return found }
-    guard tracks.servers[member]?.hasServerLog == false, !conditions.showsReplication(of: member) else {
-      return nil
-    }
+    guard tracks.servers[member]?.hasServerLog == false, !conditions.showsReplication(of: member) else { return nil }
     return tracks.agents[member]?.heartbeats.first(after: instant)?.at
   }
 
@@ -70,23 +68,24 @@ struct ReplicaTrouble: ReadsConditions {
     let span = Window(from: start - Slack.step, to: end)
     let soon = Window(from: start, to: start + tracks.timing.ttl)
     let isStandby = tracks.leadership.terms.last(upTo: start)?.isStandbyLeader == true
-    return isKept(in: span) && (history.state(at: start).isWritable || isStandby)
-      && history.spans.within(span).allSatisfy(\.state.isWritable)
-      && tracks.agents[leader]?.heartbeats.within(soon).contains { beat in
-        let age = beat.at.seconds(since: start)
-        return age < tracks.timing.ttl && age > tracks.clockDoubt(between: beat, trouble)
-      } == true
+    guard isLeaderUnchanged(in: span), history.state(at: start).isWritable || isStandby,
+      history.spans.within(span).allSatisfy(\.state.isWritable), let agent = tracks.agents[leader]
+    else { return false }
+    return agent.heartbeats.within(soon).contains { beat in
+      let age = beat.at.seconds(since: start)
+      return age < tracks.timing.ttl && age > tracks.clockDoubt(between: beat, trouble)
+    }
   }
 
-  /// If the leader's own log is missing, it kept working if others still named it when its lock would have expired.
+  /// Whether other members still name a leader without a log after its lock would have expired.
   private func isNamedByOthers(_ leader: String, from start: Instant) -> Bool {
     let end = start + tracks.timing.ttl + tracks.timing.retryTimeout
     let next = occurrences.first(.agentHeartbeat, .agentLockOwner, in: Window(from: end, to: nil))
-    return isKept(in: Window(from: start - Slack.step, to: end))
+    return isLeaderUnchanged(in: Window(from: start - Slack.step, to: end))
       && next?[.leader].flatMap(log.directory.canonical) == leader
   }
 
-  private func isKept(in span: Window) -> Bool {
+  private func isLeaderUnchanged(in span: Window) -> Bool {
     !tracks.leadership.terms.within(span).contains { $0.from > span.from && $0.beginning != .found }
   }
 
