@@ -2,7 +2,7 @@ import Algorithms
 import Clocks
 import Model
 
-/// Who could have told of a change of the leader at which time, and what is known of a member before a line.
+/// Answers which programs would have logged a change of the leader at a time, and what a member did before a line.
 struct LeadWitnesses {
   let occurrences: Occurrences
   let directory: MemberDirectory
@@ -30,19 +30,17 @@ struct LeadWitnesses {
     _ timing: Timing,
     _ routine: RoutineLines
   ) {
-    (self.occurrences, self.directory, self.proxies, self.clocks, self.timing) = (
-      occurrences, directory, proxies, clocks, timing
-    )
+    (self.occurrences, self.directory, self.proxies) = (occurrences, directory, proxies)
+    (self.clocks, self.timing, self.routine) = (clocks, timing, routine)
     logged = occurrences.members.reduce(into: [:]) { logged, member in
       let signs = occurrences.list(ofMember: member).lazy.filter { $0.role == .agent }
       guard signs.contains(where: \.isVerbose), let first = signs.first, let last = signs.last else { return }
       logged[member] = first.at...max(first.at, last.at)
     }
-    self.routine = routine
     let checksRoles =
       occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0.shows(.checkDenied) }
       || proxies.transitions.contains { $0.by.event.confirmsRole && ProxyHistory.isForWrites($0.backend) }
-    // A second server is refused before it opens its log, so that line is no sign that the first one's log is here.
+    // A second postmaster fails with `lock file "postmaster.pid" already exists` outside the running server's log.
     let heard = occurrences.all.first {
       $0.isWrittenByMember && $0.member != nil && $0.event.isRecord && $0.reason != .lockFile
     }?.at
@@ -59,8 +57,8 @@ struct LeadWitnesses {
     logged[member].map { instant >= $0.lowerBound - Self.race && instant <= $0.upperBound + Self.absence } ?? false
   }
 
-  /// Whether its own agent tells a moment later that the member has taken the lock.
-  func isOutranked(_ line: Occurrence, about member: String) -> Bool {
+  /// Whether the member's own agent logs a moment after a line that it has taken the lock.
+  func logsTakeoverSoon(_ line: Occurrence, about member: String) -> Bool {
     let next = occurrences.first(.leaderAcquired, member: member, in: Window(from: line.at, to: line.at + Slack.step))
     guard let next, next.index > line.index else { return false }
     // If the member found the lock free in between, the line is about its term before.
@@ -81,7 +79,7 @@ struct LeadWitnesses {
   }
 
   /// Whether the member's own agent tells of its takeover in a later line.
-  func tellsTakeover(_ member: String, after line: Occurrence) -> Bool {
+  func logsTakeoverLater(_ member: String, after line: Occurrence) -> Bool {
     occurrences.last(.leaderAcquired, member: member).map { $0.index > line.index && $0.reason == .lock } ?? false
   }
 
@@ -93,22 +91,16 @@ struct LeadWitnesses {
     }
   }
 
-  /// Whether a leader has a heartbeat in the round after another member's, so that it has not lost the lock to that one.
+  /// Whether a leader still has a heartbeat in the round after another member's claim, and so has kept the lock.
   func goesOnLeading(_ member: String, after line: Occurrence) -> Bool {
     let next = Window(from: line.at + Slack.burst, to: line.at + timing.slowRound)
-    return occurrences.last(
-      .agentHeartbeat,
-      .leaderDemoting,
-      .leaderDemoted,
-      .leaderAcquired,
-      member: member,
-      in: next
-    )?.isLeadersBeat == true
-      && !occurrences.contains(.leaderAcquired, member: member, in: next)
+    let kinds: [EventKind] = [.agentHeartbeat, .leaderDemoting, .leaderDemoted, .leaderAcquired]
+    let last = occurrences.last(kinds, member: member, in: next)
+    return last?.isLeadersBeat == true && !occurrences.contains(.leaderAcquired, member: member, in: next)
   }
 
   /// Whether a leader's heartbeat only ends a round from before a freeze, as its next reading of the lock shows at once.
-  func isRetracted(_ beat: Occurrence) -> Bool {
+  func isStaleHeartbeat(_ beat: Occurrence) -> Bool {
     let soon = Window(from: beat.at, to: beat.at + Slack.step)
     let next = occurrences.of(.agentLockOwner, member: beat.member, in: soon).after(index: beat.index).first
     guard let next else { return false }
@@ -116,24 +108,20 @@ struct LeadWitnesses {
   }
 
   /// Whether standbys go on naming a leader without a log, beside another one that has never followed it.
-  func isFollowedOn(_ leader: String, beside other: String, after line: Occurrence) -> Bool {
+  func isStillFollowed(_ leader: String, beside other: String, after line: Occurrence) -> Bool {
     guard logged[leader] == nil, let start = logged[other]?.lowerBound else { return false }
     let follows = Sign(.agentHeartbeat) { $0[.leader] == leader }
-    return !has(follows, other, before: nil)
-      && occurrences.first(
-        follows,
-        member: nil,
-        in: Window(from: max(start + timing.failover, line.at - timing.ttl), to: nil)
-      ) != nil
+    let later = Window(from: max(start + timing.failover, line.at - timing.ttl), to: nil)
+    return !has(follows, other, before: nil) && occurrences.first(follows, member: nil, in: later) != nil
   }
 
-  /// The last attempt at the lock in a time, if it failed only because somebody else was faster.
+  /// The last attempt at the lock in a time, if it failed only because another member was faster.
   func lostRace(after start: Occurrence?, upTo end: Instant?, against leader: String?) -> Occurrence? {
     let lines = occurrences.of(.candidateRefused, in: Window(from: start?.at ?? Window.always.from, to: end))
       .filter { $0.reason == .lostRace && $0.member != leader && $0.index > start?.index ?? -1 }
     guard let last = lines.last, let member = last.member,
       let first = lines.first(where: { $0.member == member && $0.at > last.at - timing.failover }),
-      // Patroni logs each attempt twice; one that finds the lock free again in its next round has lost to nobody.
+      // Patroni logs each attempt twice; another attempt in the next round shows that no member had won.
       first.at > last.at - Slack.step,
       !occurrences.contains(.dcsUnreachable, member: member, in: Window(from: first.at - Slack.step, to: first.at))
     else { return nil }
@@ -146,7 +134,7 @@ struct LeadWitnesses {
     occurrences.first(sign, member: member, in: nil).map { $0.index < line?.index ?? .max } ?? false
   }
 
-  /// Then there need not have been a leader before it.
+  /// Whether the member's start is logged before a line, so that the cluster may not have had a leader yet.
   func hasStarted(_ member: String, before line: Occurrence) -> Bool {
     let start = Sign(.agentStarted, .serverLaunched, .serverStarting, .bootstrapStarted, .agentTaskRunning) {
       $0.kind != .agentTaskRunning || $0.action == .bootstrap
@@ -162,7 +150,7 @@ struct LeadWitnesses {
 
   /// Whether a line shows that the member had led; a fresh copy looks like a crashed primary, too.
   func hadLed(_ member: String, by line: Occurrence, _ claim: LeadClaim) -> Bool {
-    guard claim == .held || claim == .leaves && line.factsBefore?.leads == true else { return false }
+    guard claim == .held || (claim == .leaves && line.factsBefore?.leads == true) else { return false }
     let follows = Sign(.agentHeartbeat) { !$0.isLeadersBeat && $0[.leader] != nil }
     return !has(follows, member, before: line)
       && !(line.kind == .serverCrashRecovery && has(Sign(.cloneSucceeded), member, before: line))
@@ -171,7 +159,7 @@ struct LeadWitnesses {
   /// Whether the member has stopped in a time, and has had no heartbeat since.
   func hasStopped(_ member: String, in window: Window) -> Bool {
     let sign = Sign(.runtimeExited, .runtimeStateChanged, .agentStopping, .serverShutDown, .agentHeartbeat) {
-      $0.state ?? .stopped == .stopped
+      $0.state == nil || $0.state == .stopped
     }
     return occurrences.last(sign, member: member, in: window).map { !$0.isLeadersBeat } ?? false
   }
@@ -195,11 +183,8 @@ struct LeadWitnesses {
 
   /// The line in which a standby's last stream before its promotion broke; nil if it did not.
   func lostStream(before promotion: Occurrence) -> Occurrence? {
-    let lines = occurrences.of(
-      Self.stream.kinds,
-      member: promotion.member,
-      in: Window(from: promotion.at - Horizon.memory, to: promotion.at)
-    )
+    let recent = Window(from: promotion.at - Horizon.memory, to: promotion.at)
+    let lines = occurrences.of(Self.stream.kinds, member: promotion.member, in: recent)
     return lines.before(index: promotion.index).filter(Self.stream.fits).suffix { !$0.isStreaming }.first
   }
 
@@ -215,11 +200,10 @@ struct LeadWitnesses {
   }
 
   /// Whether a server without an agent ends a restore, and nothing ties it to the cluster that goes on beside it.
-  func isRestoredAside(_ member: String, at line: Occurrence, in window: Window) -> Bool {
+  func isSeparateRestore(_ member: String, at line: Occurrence, in window: Window) -> Bool {
     isRestored(member, before: line) && !hasReplicated(member, before: nil) && logged[member] == nil
       && !occurrences.contains(.clusterMemberListed, member: member)
-      && !proxies.transitions.contains { proxies.isForWrites($0, to: member) }
-      && hasLeader(in: window)
+      && !proxies.transitions.contains { proxies.isForWrites($0, to: member) } && hasLeader(in: window)
   }
 
   /// Whether a heartbeat shows a leader in that time, or the log ends before the leader's next one is due.
@@ -233,32 +217,28 @@ struct LeadWitnesses {
 
   /// The last heartbeat with which a leader keeps its lock without a pause in the minutes after a line.
   func lastUnbrokenBeat(of leader: String, after line: Occurrence) -> Occurrence? {
-    let later = occurrences.of(
-      .agentHeartbeat,
-      member: leader,
-      in: Window(from: line.at, to: line.at + Self.absence + timing.ttl)
-    )
+    let window = Window(from: line.at, to: line.at + Self.absence + timing.ttl)
+    let later = occurrences.of(.agentHeartbeat, member: leader, in: window)
     return later.filter { $0.statedRole == .leader }.prefix { recentBeat(of: leader, before: $0) != nil }.last
   }
 
   /// Whether no wrong clock explains why a leader's heartbeat seems to come after another server's promotion.
   func isSurelyLater(_ beat: Occurrence, than promotion: Occurrence) -> Bool {
-    func isCompared(_ line: Occurrence) -> Bool {
+    func hasBoundedClock(_ line: Occurrence) -> Bool {
       guard let lower = clocks[line.source]?.lower, let upper = clocks[line.source]?.upper else { return false }
       return upper - lower <= timing.ttl
     }
     // The other agents' logs would outlast that of a dead leader.
     let other = occurrences.last(Sign(.agentHeartbeat) { $0.member != beat.member }, member: nil, in: nil)
-    let isFollowedToEnd =
-      other.map { $0[.leader] == beat.member && abs($0.at.seconds(since: beat.at)) <= timing.round }
-      ?? false
-    let isSure = lostStream(before: promotion) == nil || isFollowedToEnd || isCompared(beat) && isCompared(promotion)
+    let isFollowedToEnd = other.map { $0[.leader] == beat.member && abs($0.at.seconds(since: beat.at)) <= timing.round }
+    let areClocksKnown = hasBoundedClock(beat) && hasBoundedClock(promotion)
+    let isSure = lostStream(before: promotion) == nil || isFollowedToEnd == true || areClocksKnown
     return beat.at > promotion.at + (isSure ? timing.ttl : Self.absence)
   }
 
   // MARK: - Proxies
 
-  /// Whether the member that passes a check has no better word on it, and no agent goes on naming the old leader.
+  /// Whether a passed health check is the best evidence of a takeover: no agent logs the change or contradicts it.
   func isProxyBestWitness(of member: String, replacing old: String, at check: Occurrence) -> Bool {
     var soon = Window(from: check.at + Slack.step, to: check.at + timing.failover)
     // Once the member fails its check again, the old leader may be back.
@@ -266,7 +246,8 @@ struct LeadWitnesses {
       soon.to = max(soon.from, down.at)
     }
     let contradicts = Sign(.agentHeartbeat) { beat in
-      beat.member == old && beat.isLeadersBeat || beat[.leader] == old || beat.member == member && !beat.isLeadersBeat
+      let showsOldLeader = (beat.member == old && beat.isLeadersBeat) || beat[.leader] == old
+      return showsOldLeader || (beat.member == member && !beat.isLeadersBeat)
     }
     let around = Window(from: check.at, to: check.at).widened(bySeconds: Self.race)
     return logged[member]?.contains(check.at) != true && occurrences.first(contradicts, member: nil, in: soon) == nil
@@ -292,7 +273,7 @@ struct LeadWitnesses {
   func followsFailedFirstRound(_ line: Occurrence) -> Bool {
     let earlier = proxies.transitions.prefix { $0.by.index < line.index }.filter { $0.backend == line[.backend] }
     guard let first = earlier.first, let last = earlier.last, !earlier.contains(where: \.isUp) else { return false }
-    let tookSeveralForUp = first.by.integer(.active) ?? 0 > 0
+    let tookSeveralForUp = (first.by.integer(.active) ?? 0) > 0
     return tookSeveralForUp && last.by.integer(.active) == 0 && last.at <= first.at + Slack.report
   }
 }

@@ -1,5 +1,6 @@
 public import Model
 
+/// The time in which one member leads, which lasts until the next term begins.
 public struct LeaderTerm: Hashable, Sendable {
   public enum Beginning: Hashable, Sendable {
     /// The member was already leader when the log began.

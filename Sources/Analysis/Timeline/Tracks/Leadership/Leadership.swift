@@ -18,7 +18,7 @@ public struct Leadership: Sendable {
     if let last = terms.last, let line = witnesses.succession(of: last, lastNamedBy: named.lastNaming) {
       terms.append(LeaderTerm(member: Unnamed.successor, from: line.at, beginning: .acquired, began: line))
     }
-    // A member that did not get the lock proves neither who had it nor who has it.
+    // A lost election alone shows neither the old nor the new holder of the lock.
     self.terms = terms.map(\.member) == [Unnamed.formerPrimary, Unnamed.successor] ? [] : terms
     outsiders = named.outsiders.subtracting(terms.map(\.member))
   }
@@ -30,7 +30,7 @@ public struct Leadership: Sendable {
 extension LeadWitnesses {
   /// Who led before the first term, and that term with its real beginning; nil if no line implies such a leader.
   fileprivate func predecessor(of terms: [LeaderTerm]) -> (member: String, first: LeaderTerm?)? {
-    // Standbys compare themselves only if nobody holds the lock.
+    // Patroni's standbys compare their WAL positions only while the lock is free.
     let bid = Sign(.candidateRefused, .candidatePeerAnswered, .candidatePeerUnreachable) { line in
       line.reason != .waiting && line.member.map { !hasStarted($0, before: line) } == true
     }
@@ -38,13 +38,13 @@ extension LeadWitnesses {
     guard var first = terms.first else { return race.map { (former(before: $0), nil) } }
     let sign = (first.began == nil ? nil : race) ?? takeover(in: first, until: terms.dropFirst().first?.from)
     let guess = sign.map(former).flatMap { $0 == Unnamed.formerPrimary ? droppedServer(before: first) ?? $0 : $0 }
-    guard let member = Unnamed.name(guess) ?? lateLeader(besides: terms) ?? guess, member != first.member else {
+    guard let member = Unnamed.name(guess) ?? lateRevealedLeader(besides: terms) ?? guess, member != first.member else {
       return nil
     }
     guard first.beginning == .found else { return (member, first) }
     // A leader whose own log does not show it taking the lock has been the leader all the time.
     if race != nil, member == Unnamed.formerPrimary, first.began?.isLeadersBeat == true { return nil }
-    // A leader asks the others, too, before a switchover.
+    // Patroni also queries the other members on the leader, before a switchover.
     if let race, race.member == first.member, first.ended?.reason == .request, sign == race { return nil }
     if race != nil, let lost = lostRace(after: nil, upTo: first.began?.at, against: member) {
       (first.beginning, first.from, first.began) = (.acquired, lost.at, lost)
@@ -63,24 +63,19 @@ extension LeadWitnesses {
     case .implied: return line.role == .proxy && (followsProxyStart(line) || followsFailedFirstRound(line)) ? nil : line
     case .acquired:
       // An agent that finds its own server writable goes on with it, as after its restart in a paused cluster.
-      let isNew =
-        line.factsBefore?.leads == false && !term.isStandbyLeader
-        && !(line.role == .agent && line.reason == .alreadyPrimary)
-      return isNew && (hasReplicated(term.member, before: line) || !hasStarted(term.member, before: line)) ? line : nil
+      let wasAlreadyPrimary = line.role == .agent && line.reason == .alreadyPrimary
+      guard line.factsBefore?.leads == false, !term.isStandbyLeader, !wasAlreadyPrimary else { return nil }
+      return hasReplicated(term.member, before: line) || !hasStarted(term.member, before: line) ? line : nil
     case .found:
       // A leader that is promoted only now: the log began during a failover.
-      let promotion = occurrences.first(
-        .promotionRequested,
-        .timelineSelected,
-        member: term.member,
-        in: Window(from: line.at, to: end.map { $0 - Slack.step })
-      )
+      let during = Window(from: line.at, to: end.map { $0 - Slack.step })
+      let promotion = occurrences.first(.promotionRequested, .timelineSelected, member: term.member, in: during)
       return promotion.flatMap { hasStarted(term.member, before: $0) ? nil : $0 }
     }
   }
 
-  /// A member that shows only after another one has the lock that it had led.
-  private func lateLeader(besides terms: [LeaderTerm]) -> String? {
+  /// A former leader whose lines reveal its earlier term only after another member has taken the lock.
+  private func lateRevealedLeader(besides terms: [LeaderTerm]) -> String? {
     let firsts = Dictionary(terms.map { ($0.member, $0.from) }, uniquingKeysWith: min)
     return occurrences.of(LeadClaim.ofPast).firstNonNil { line in
       // In a paused cluster, a primary without the lock may never have had it.
@@ -96,14 +91,14 @@ extension LeadWitnesses {
     if let upstream = upstream(before: line), upstream != line.member { return upstream }
     // A fresh copy looks like a crashed primary, too, but goes on as a standby.
     let crashed = occurrences.of(.serverWasInterrupted).filter { crash in
-      crash.statedRole == nil
-        && (crash.at >= line.at
-          || !occurrences.contains(.replicationStreaming, member: crash.member, in: Window(from: crash.at, to: line.at)))
+      guard crash.statedRole == nil else { return false }
+      return crash.at >= line.at
+        || !occurrences.contains(.replicationStreaming, member: crash.member, in: Window(from: crash.at, to: line.at))
     }.compactMap(\.member)
     let started = occurrences.of(.serverReady).before(index: line.index).compactMap(\.member).filter {
       !hasReplicated($0, before: line)
     }
-    // One that turns to the new timeline at once, without a start, was a standby.
+    // A member that streams the new timeline at once, without a start, was a standby.
     let atOnce = Window(from: line.at, to: line.at + Slack.step)
     let listed = occurrences.of(.clusterMemberListed).compactMap(\.member).distinct.filter { member in
       occurrences.first(.replicationStreaming, member: member, in: atOnce).map { hasStarted(member, before: $0) }
@@ -117,15 +112,15 @@ extension LeadWitnesses {
   private func droppedServer(before term: LeaderTerm) -> String? {
     let from = term.began?.at ?? term.from
     return proxies.transitions.within(Window(from: from, to: from + timing.failover)).first {
-      !$0.isUp && $0.member ?? term.member != term.member && !proxies.readBackends.contains($0.backend)
-        && !followsProxyStart($0.by)
+      let isOtherMember = $0.member != nil && $0.member != term.member
+      return !$0.isUp && isOtherMember && !proxies.readBackends.contains($0.backend) && !followsProxyStart($0.by)
     }?.member
   }
 
   /// The line that shows a member without a name taking over from the last leader.
   fileprivate func succession(of term: LeaderTerm, lastNamedBy naming: Occurrence?) -> Occurrence? {
     if let race = lostRace(after: naming, upTo: nil, against: term.member), term.isSettled(at: race.at) { return race }
-    // A member that tries to follow somebody, long after its lock was last seen, has been replaced.
+    // A leader that tries to follow another server, long after its lock was last seen, has been replaced.
     let expired = Window(from: (naming?.at ?? term.from) + timing.ttl, to: nil)
     let follows = Sign(.timelineDiverged) { $0.event.cannotFollow }
     if !term.isStandbyLeader, naming != nil, let line = occurrences.first(follows, member: term.member, in: expired),
@@ -133,7 +128,7 @@ extension LeadWitnesses {
     {
       return line
     }
-    // A leader that steps down on request does so for another member, unless it keeps the lock, or that stays free.
+    // A leader that steps down on request has a successor, unless it renews the lock or the lock stays free.
     guard let step = term.ended, step.reason == .request else { return nil }
     let last = occurrences.last(.leaderRenewed, .leaderReleased, .leaderDemoted, .serverShutDown, member: term.member)
     let free = occurrences.of(.agentLockOwner, .candidateRefused).after(index: step.index).filter {
@@ -142,6 +137,7 @@ extension LeadWitnesses {
     let staysFree = zip(free.prefix(1), free.suffix(1)).contains {
       $1.at >= $0.at + max(timing.round - Slack.step, Horizon.task)
     }
-    return staysFree || last.map({ $0.kind == .leaderRenewed && $0.index > step.index }) == true ? nil : step
+    let keepsLock = last.map { $0.kind == .leaderRenewed && $0.index > step.index } == true
+    return staysFree || keepsLock ? nil : step
   }
 }

@@ -18,7 +18,7 @@ public struct Promotion: Hashable, Sendable {
   fileprivate(set) var isFollowed = false
 
   /// Whether the line is a follower's, and not that of the promoted server.
-  var isHearsay: Bool { line.kind != .timelineSelected }
+  var isReportedByFollower: Bool { line.kind != .timelineSelected }
 
   /// Whether another server than before was promoted.
   ///
@@ -47,12 +47,13 @@ extension Promotion {
       // A new standby fetches the history of the present timeline before it streams, whichever its own data is on.
       guard line.kind != .timelineFetching || last != nil else { continue }
       let isStep = line.announcesNewTarget || last.map { $0.timeline < timeline } == true
-      let isNew = line.kind == .timelineSelected || isStep && timeline > newest && !selected.contains(timeline)
+      let isFirstReport = isStep && timeline > newest && !selected.contains(timeline)
+      let isNew = line.kind == .timelineSelected || isFirstReport
       if isNew { promotions.append(Promotion(line: line, timeline: timeline, since: last?.line)) }
       if timeline >= last?.timeline ?? 0 { lastLines[line.member] = (timeline, line) }
       newest = max(newest, timeline)
     }
-    return promotions.map { $0.isHearsay ? $0.withUpstreams(in: occurrences, directory) : $0 }
+    return promotions.map { $0.isReportedByFollower ? $0.withUpstreams(in: occurrences, directory) : $0 }
   }
 
   /// A server repeats its attempts every few seconds, so a name is among the nearest lines or nowhere.
@@ -69,9 +70,8 @@ extension Promotion {
     let setting = run.first(where: \.namesUpstream)
     let next = later.prefix { ![.serverStarting, .timelineSelected].contains($0.kind) }.first(where: \.namesUpstream)
     var promotion = self
-    promotion.isFollowed = ([line] + later.prefix { $0.at <= line.at + Slack.step }).contains(
-      where: \.announcesNewTarget
-    )
+    let sameMoment = [line] + later.prefix { $0.at <= line.at + Slack.step }
+    promotion.isFollowed = sameMoment.contains(where: \.announcesNewTarget)
     promotion.newUpstream = name(setting ?? (next?.kind == .replicationConnectFailed ? next : nil))
     // What the member knew before it was given its present upstream, or before its last start.
     let turn = setting?.kind == .serverParameterChanged ? setting?.index : run.last?.index
@@ -81,22 +81,23 @@ extension Promotion {
     let isNamedInRun = setting?.kind == .replicationConnectFailed
     let hasJustLed =
       run.contains(where: \.showsPrimary) && !run.contains { $0.isStreaming && $0.at < line.at - Slack.report }
-    promotion.hasMemberLed = hasJustLed || past?.showsPrimary == true && !hasStreamedSince && !isNamedInRun
+    let hasLedEarlier = past?.showsPrimary == true && !hasStreamedSince && !isNamedInRun
+    promotion.hasMemberLed = hasJustLed || hasLedEarlier
     promotion.oldUpstream = isNamedInRun ? name(setting) : name(past.flatMap { $0.namesUpstream ? $0 : nil })
     return promotion
   }
 }
 
 extension Occurrence {
-  /// A standby logs its new target only when it leaves an older timeline.
+  /// PostgreSQL logs `new target timeline is 2` only when a standby leaves an older timeline.
   fileprivate var announcesNewTarget: Bool { kind == .timelineOfLeader && role == .server }
 
   var namesUpstream: Bool {
     [.replicationConnectFailed, .serverParameterChanged].contains(kind) && self[.host] != nil
   }
 
-  /// A standby would have been shut down "in recovery".
+  /// Whether the server ran as a primary; a standby would log `database system was shut down in recovery`.
   ///
   /// A crash proves nothing, as a new copy looks the same.
-  fileprivate var showsPrimary: Bool { kind == .serverReady || kind == .serverWasShutDown && statedRole == nil }
+  fileprivate var showsPrimary: Bool { kind == .serverReady || (kind == .serverWasShutDown && statedRole == nil) }
 }

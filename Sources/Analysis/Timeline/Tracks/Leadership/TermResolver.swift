@@ -2,7 +2,7 @@ import Algorithms
 import Clocks
 import Model
 
-/// Makes the terms of the leaders that lines name, from their claims in time order; it changes only the present term.
+/// Builds the leaders' terms from the claims in log lines, in time order; a line changes only the latest term.
 struct TermResolver {
   private(set) var terms: [LeaderTerm] = []
   private(set) var outsiders: Set<String> = []
@@ -17,7 +17,7 @@ struct TermResolver {
 
   init(_ witnesses: LeadWitnesses, promotions: [Promotion], from start: Instant) {
     (self.witnesses, self.start) = (witnesses, start)
-    var followed = promotions.filter { $0.isHearsay && $0.provesNewLeader }[...]
+    var followed = promotions.filter { $0.isReportedByFollower && $0.provesNewLeader }[...]
     for line in witnesses.occurrences.of(LeadClaim.kinds) {
       while let promotion = followed.first, promotion.line.index < line.index { follow(followed.removeFirst()) }
       guard let (claim, member) = LeadClaim.of(line, witnesses.directory) else { continue }
@@ -31,21 +31,17 @@ struct TermResolver {
     let isLeader = terms.last?.member == member
     switch claim {
     case .takes:
-      let isRepeated =
-        isLeader
-        && terms.last.map {
-          $0.ended == nil
-            && (line.reason == .alreadyPrimary || $0.beginning != .found && line.at < $0.from + Slack.step)
-        } == true
+      let isInOpenTerm = isLeader && terms.last?.ended == nil
+      let hasJustBegun = terms.last.map { $0.beginning != .found && line.at < $0.from + Slack.step } == true
+      let isRepeated = isInOpenTerm && (line.reason == .alreadyPrimary || hasJustBegun)
       if !isRepeated { begin(member, .acquired, by: line) }
       lastNaming = line
     case .founds: begin(member, .bootstrap, by: line)
     case .holds, .isNamed:
-      if !isLeader { name(member, by: line, isOwn: claim == .holds) }
+      if !isLeader { applyNaming(member, by: line, isOwnClaim: claim == .holds) }
       if isLeader, claim == .holds {
-        (terms[terms.count - 1].ended, terms[terms.count - 1].isStandbyLeader) = (
-          nil, line.statedRole == .standbyLeader
-        )
+        terms[terms.count - 1].ended = nil
+        terms[terms.count - 1].isStandbyLeader = line.statedRole == .standbyLeader
       }
       lastNaming = line
     case .leaves: end(termOf: member, by: line)
@@ -54,56 +50,56 @@ struct TermResolver {
       if isLeader, let turn = interimUpstream(of: member, before: line) { begin(turn.member, .implied, by: turn.line) }
       if terms.last?.member != member { promote(member, by: line) }
     case .isListed: if !isLeader { list(member, by: line) }
-    case .isAnnounced: if !isLeader, !witnesses.tellsTakeover(member, after: line) { begin(member, .implied, by: line) }
+    case .isAnnounced:
+      if !isLeader, !witnesses.logsTakeoverLater(member, after: line) { begin(member, .implied, by: line) }
     case .passesCheck, .failsCheck: check(member, by: line)
     }
   }
 
   /// A heartbeat begins a term only if no better line can be expected.
-  private mutating func name(_ member: String, by line: Occurrence, isOwn: Bool) {
-    if line.member != member, witnesses.isOutranked(line, about: member) { return }
+  private mutating func applyNaming(_ member: String, by line: Occurrence, isOwnClaim: Bool) {
+    if line.member != member, witnesses.logsTakeoverSoon(line, about: member) { return }
     guard let last = terms.last else { return begin(member, .found, by: line) }
     if line.member != member, witnesses.follows(member, last.member, around: line) { return }
     if let race = witnesses.lostRace(after: lastNaming, upTo: line.at, against: last.member),
-      last.isSettled(at: race.at),
-      !witnesses.occurrences.contains(
-        .leaderAcquired,
-        member: member,
-        in: Window(from: race.at, to: race.at + LeadWitnesses.race)
-      )
+      last.isSettled(at: race.at)
     {
-      return begin(member, .acquired, by: race)
+      let election = Window(from: race.at, to: race.at + LeadWitnesses.race)
+      let logsOwnWin = witnesses.occurrences.contains(.leaderAcquired, member: member, in: election)
+      if !logsOwnWin { return begin(member, .acquired, by: race) }
     }
-    guard last.ended != nil || line.at > last.from + Slack.step, !witnesses.isOutranked(line, about: member)
+    guard last.ended != nil || line.at > last.from + Slack.step, !witnesses.logsTakeoverSoon(line, about: member)
     else { return }
     let ttl = witnesses.timing.ttl
     let isGone = last.ended != nil || witnesses.recentBeat(of: last.member, before: line) == nil
-    if isOwn {
-      if witnesses.isRetracted(line) || witnesses.isFollowedOn(last.member, beside: member, after: line) { return }
-      if witnesses.goesOnLeading(last.member, after: line) { rivalry = (member, terms.count) }
-      if rivalry?.member == member, rivalry?.term == terms.count,
-        !isGone || witnesses.goesOnLeading(last.member, after: line)
-      {
+    if isOwnClaim {
+      if witnesses.isStaleHeartbeat(line) || witnesses.isStillFollowed(last.member, beside: member, after: line) {
         return
       }
-      // One that never paused has not lost the lock in its own DCS, and leads beside the other; one that is back has overwritten it.
+      if witnesses.goesOnLeading(last.member, after: line) { rivalry = (member, terms.count) }
+      let isRival = rivalry?.member == member && rivalry?.term == terms.count
+      if isRival, !isGone || witnesses.goesOnLeading(last.member, after: line) { return }
+      // A member whose heartbeats never paused still holds the lock in its own DCS, and leads beside the other leader.
+      // A former leader that returns after a pause has overwritten the lock.
       let isBack = last.began != nil && terms.contains { $0.member == member }
       let hasPaused = witnesses.recentBeat(of: member, before: line) == nil
-      if hasPaused ? isGone || isBack : isGone && !isFresh(last, at: line.at) { begin(member, .implied, by: line) }
+      let takesOver = hasPaused ? isGone || isBack : isGone && !hasJustTakenOver(last, at: line.at)
+      if takesOver { begin(member, .implied, by: line) }
     } else if !isGone, witnesses.goesOnLeading(last.member, after: line) {
-      // A Patroni that has stood still reports the lock as it had read it before.
+      // After a freeze, Patroni reports the lock as it had read it before.
       return
     } else if !witnesses.isLogging(member, at: line.at) || last.ended.map({ line.at > $0.at + ttl }) == true {
       begin(member, .implied, by: passedCheck(of: member, replacing: last, before: line) ?? line)
     } else if let log = witnesses.logged[member], line.at > log.upperBound + LeadWitnesses.race {
       // Just after a change, a third member with a fast clock may still seem to name the leader before.
       let isMissing = isGone && (last.ended != nil || !witnesses.routine.withoutRounds.contains(last.member))
-      if line.member == last.member || isMissing && line.at > last.from + ttl { begin(member, .implied, by: line) }
+      let isExpired = isMissing && line.at > last.from + ttl
+      if line.member == last.member || isExpired { begin(member, .implied, by: line) }
     }
   }
 
-  /// Whether a member has told of its takeover, and has neither stopped nor had a heartbeat in the minutes since.
-  private func isFresh(_ term: LeaderTerm, at instant: Instant) -> Bool {
+  /// Whether a member has logged its takeover, and has neither stopped nor had a heartbeat in the minutes since.
+  private func hasJustTakenOver(_ term: LeaderTerm, at instant: Instant) -> Bool {
     let since = Window(from: term.from, to: instant)
     return term.began?.member == term.member && term.ended == nil && instant <= term.from + LeadWitnesses.absence
       && !witnesses.hasStopped(term.member, in: since)
@@ -112,12 +108,12 @@ struct TermResolver {
 
   /// Without lines of its agent, a promoted server is the leader, unless the leader goes on.
   private mutating func promote(_ member: String, by line: Occurrence) {
-    guard terms.isEmpty || !witnesses.isLogging(member, at: line.at), !witnesses.isOutranked(line, about: member),
+    guard terms.isEmpty || !witnesses.isLogging(member, at: line.at), !witnesses.logsTakeoverSoon(line, about: member),
       let promotion = witnesses.promotion(with: line)
     else { return }
     // The output of pg_ctl has no time, so a proxy's lines tell the order of the promotions better.
     if witnesses.isBetterDatedByProxy(line, of: member) { return }
-    // Beside agents, only its end counts; a server that was started first may only have recovered.
+    // Where agents log, only the end of a promotion counts; a server that was started first may only have recovered.
     let isTakeover =
       promotion.kind == .promotionRequested || !terms.isEmpty || !witnesses.hasStarted(member, before: line)
     guard
@@ -125,15 +121,14 @@ struct TermResolver {
         ? !witnesses.isLogging(member, at: line.at) : isTakeover && (terms.isEmpty || witnesses.logged.isEmpty)
     else { return }
     let near = Window(from: line.at, to: terms.isEmpty ? nil : line.at + witnesses.timing.ttl)
-    if outsiders.contains(member)
-      || !terms.contains(where: { $0.member == member }) && witnesses.isRestoredAside(member, at: line, in: near)
-    {
+    let isUnknown = !terms.contains { $0.member == member }
+    if outsiders.contains(member) || (isUnknown && witnesses.isSeparateRestore(member, at: line, in: near)) {
       outsiders.insert(member)
       return
     }
     guard let last = terms.last else {
       if witnesses.isRestored(member, before: line) { return begin(member, .bootstrap, by: line) }
-      // If standbys had followed it, and it never followed another, it had been the primary before.
+      // A member that standbys had followed, and that never replicated itself, had been the primary before.
       let wasPrimary = witnesses.upstream(before: line) == member && !witnesses.hasReplicated(member, before: line)
       return wasPrimary ? begin(member, .found, by: nil) : begin(member, .implied, by: line)
     }
@@ -141,16 +136,9 @@ struct TermResolver {
       return begin(member, .implied, by: line)
     }
     guard !witnesses.isSurelyLater(beat, than: promotion) else { return }
-    terms.append(
-      LeaderTerm(
-        member: member,
-        from: line.at,
-        beginning: .implied,
-        began: line,
-        lateBeat: beat.at,
-        lostStream: witnesses.lostStream(before: promotion)
-      )
-    )
+    var term = LeaderTerm(member: member, from: line.at, beginning: .implied, began: line, lateBeat: beat.at)
+    term.lostStream = witnesses.lostStream(before: promotion)
+    terms.append(term)
   }
 
   /// The member that a former primary was given as its upstream before it is promoted again, if no agent tells of it.
@@ -176,18 +164,18 @@ struct TermResolver {
       return begin(new ?? Unnamed.successor, .implied, by: line)
     }
     // Another witness, such as a proxy, may have shown the same change.
-    let isTold = last.member == new || last.member != old && last.from > promotion.since?.at ?? start
-    if !isTold { begin(new ?? Unnamed.successor, .implied, by: line) }
+    let isAlreadyKnown = last.member == new || (last.member != old && last.from > (promotion.since?.at ?? start))
+    if !isAlreadyKnown { begin(new ?? Unnamed.successor, .implied, by: line) }
   }
 
-  /// A listing has no time and may be an old one, so another leader in it counts only if something shows it to be newer.
+  /// Applies a row of a member listing, which has no time: another leader in it counts only if it is provably newer.
   private mutating func list(_ member: String, by row: Occurrence) {
-    // Its agent tells when the member took over, which may be before a listing that was pasted above the log.
-    guard !witnesses.tellsTakeover(member, after: row) else { return }
+    // The member's agent logs the time of the takeover, which may be before a listing that was pasted above the log.
+    guard !witnesses.logsTakeoverLater(member, after: row) else { return }
     guard let last = terms.last else {
       return terms.append(LeaderTerm(member: member, from: row.at, beginning: .found, began: row))
     }
-    let isOnlyListed = last.began?.role == .operation || terms.count == 1 && last.beginning == .found
+    let isOnlyListed = last.began?.role == .operation || (terms.count == 1 && last.beginning == .found)
     guard isOnlyListed, row.state == .running, witnesses.listsOneGroup else { return }
     let before = last.began.flatMap { $0.kind == .clusterMemberListed ? $0.integer(.timeline) : nil }
     // A new leader is listed on the old timeline until its next round.
@@ -238,26 +226,16 @@ struct TermResolver {
 
   /// The line in which a proxy saw a member become primary, which may be long before an agent names it.
   private func passedCheck(of member: String, replacing term: LeaderTerm, before line: Occurrence) -> Occurrence? {
-    let beat = witnesses.occurrences.last(
-      Sign(.agentHeartbeat, if: \.isLeadersBeat),
-      member: term.member,
-      in: Window(from: term.from, to: line.at)
-    )
+    let during = Window(from: term.from, to: line.at)
+    let beat = witnesses.occurrences.last(Sign(.agentHeartbeat, if: \.isLeadersBeat), member: term.member, in: during)
     let ups = checks.values.compactMap { $0[term.member]?.kind == .proxyServerDown ? $0[member] : nil }
     return ups.filter { $0.event.confirmsRole && $0.at > beat?.at ?? term.from }.min { $0.index < $1.index }
   }
 
   private mutating func begin(_ member: String, _ beginning: LeaderTerm.Beginning, by line: Occurrence?) {
     let from = beginning == .found ? start : line?.at ?? start
-    terms.append(
-      LeaderTerm(
-        member: member,
-        from: from,
-        beginning: beginning,
-        began: line,
-        isStandbyLeader: line?.statedRole == .standbyLeader
-      )
-    )
+    let isStandby = line?.statedRole == .standbyLeader
+    terms.append(LeaderTerm(member: member, from: from, beginning: beginning, began: line, isStandbyLeader: isStandby))
   }
 
   private mutating func end(termOf member: String, by line: Occurrence) {
@@ -266,6 +244,6 @@ struct TermResolver {
 }
 
 extension LeaderTerm {
-  /// Whether its own election is over, so that a race is one for its succession.
+  /// Whether the term's own election is over, so that a race for the lock is about the next term.
   func isSettled(at instant: Instant) -> Bool { beginning == .found || instant > from + LeadWitnesses.race }
 }
