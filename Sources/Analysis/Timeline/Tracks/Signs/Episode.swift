@@ -20,17 +20,17 @@ public struct Episode: Sendable {
   /// With the lines that were only counted.
   public var count: Int { lines.lineCount }
   public var seconds: Double { last.at.seconds(since: first.at) }
-  /// Where it began.
+  /// The member on whose node the episode began.
   public var member: String? { first.member }
   public var members: [String?] { lines.map(\.member).distinct }
-  /// The number of connections that it hit.
+  /// The number of affected connections.
   public var clients: Int { first.role == .pooler ? lines.clients : count }
 
   /// What the program gave as its reasons, each once.
   public var reasons: [Reason?] { lines.map(\.reason).distinct }
   /// The part in which the program says why in its own words.
   public var explained: Episode? { part { $0[.error] != nil } }
-  /// What it names, such as hosts or slots, each once.
+  /// The distinct values of a field, such as hosts or slots.
   public func named(_ field: Field) -> [String] { lines.compactMap { $0[field] }.distinct }
 
   public func because(_ reasons: Reason...) -> Episode? { part { $0.reason.map(reasons.contains) ?? false } }
@@ -46,7 +46,7 @@ public struct Episode: Sendable {
   public func after(_ line: Occurrence?) -> Episode? { part { $0.index > line?.index ?? -1 } }
   public func within(_ window: Window) -> Episode? { Episode(Array(lines.within(window)), until: ends) }
   public func outside(_ windows: [Window]) -> Episode? { part { line in !windows.contains { $0.contains(line.at) } } }
-  /// Nil if it happened less often.
+  /// The episode if it has at least so many lines, or else nil.
   public func atLeast(_ times: Int) -> Episode? { count >= times ? self : nil }
   /// The last run of so many repetitions within some seconds.
   public func burst(of times: Int, within seconds: Double) -> Episode? {
@@ -59,17 +59,17 @@ public struct Episode: Sendable {
 }
 
 extension ClusterTracks {
-  /// What there is of a trouble in a time, on one member's node if one is named.
+  /// The lines that show a trouble in a window, on one member's node if one is named.
   public func episode(_ trouble: Sign, of member: String? = nil, in window: Window? = nil) -> Episode? {
     let sign = trouble.applied(to: self)
     let lines = log.occurrences.of(sign.kinds, member: member, in: window)
     return Episode(sign.condition.map { lines.filter($0) } ?? lines, until: sign.ends)
   }
 
-  /// Whether it lasts when the log ends.
+  /// Whether the episode still lasts when the log ends.
   public func isOpen(_ episode: Episode) -> Bool {
     guard !episode.ends.isEmpty else { return goesOn(episode.lines) }
-    return log.occurrences.last(episode.ends, member: episode.last.member)?.index ?? -1 < episode.last.index
+    return (log.occurrences.last(episode.ends, member: episode.last.member)?.index ?? -1) < episode.last.index
   }
 
   /// Whether trouble that repeats has paused at the end of the log for not much longer than it usually does.

@@ -1,6 +1,6 @@
 import Model
 
-/// Which lines show a trouble or a step.
+/// A pattern that selects the log lines which show a trouble or a step.
 public struct Sign {
   let kinds: [EventKind]
   /// The lines of the same member that show the end; without any, trouble is over when it stops repeating.
@@ -19,7 +19,7 @@ public struct Sign {
     return sign
   }
 
-  /// The same with its context as the condition.
+  /// A copy whose condition is the context, evaluated against the tracks.
   func applied(to tracks: ClusterTracks) -> Sign {
     guard let context else { return self }
     var sign = self

@@ -15,34 +15,30 @@ extension ClusterTracks {
 
   /// Whether a standby that asks for WAL which its upstream does not have will not get it.
   ///
-  /// One that follows another standby may only have been faster, and waits until that one has caught up.
-  func isLastingLead(_ line: Occurrence) -> Bool {
+  /// A cascading standby may only be ahead of its upstream for a moment, and waits until the upstream has caught up.
+  func staysAheadOfUpstream(_ line: Occurrence) -> Bool {
     guard line.reason == .waiting, let member = line.member else { return true }
     let patience = log.directory.members.count > 2 ? ServerTime.replicationTimeout : ServerTime.streamRetry
     return (replication[member]?.lastingStream(after: line.at) ?? log.lastAt).seconds(since: line.at) >= patience
   }
 
-  /// Kubernetes renews the event every few minutes while a container goes on failing.
+  /// Whether an event still holds: Kubernetes renews it every few minutes while a container goes on failing.
   func isCurrent(_ event: Occurrence) -> Bool {
     event.event.outer == nil || log.lastAt.seconds(since: event.at) < RuntimeTime.eventRenewal
   }
 
-  /// Patroni tries again in its next round.
+  /// Whether the server runs soon after a failed start, which Patroni retries in its next round.
   func startsSoon(after failure: Occurrence) -> Bool {
     guard let member = failure.member else { return false }
     let soon = servers[member]?.spans.after(failure.at).upTo(failure.at + timing.lateRound) ?? []
     return soon.contains { $0.state == .recovery || $0.state == .primary }
   }
 
-  /// Two threads of Patroni may start a server at once, and the slower one finds the lock file of the other.
+  /// Whether `lock file "postmaster.pid" already exists` only shows that two threads of Patroni started the server.
   func isSecondStart(_ failure: Occurrence) -> Bool {
-    failure.reason == .lockFile
-      && log.occurrences.contains(
-        .serverReady,
-        .serverReadyReadOnly,
-        member: failure.member,
-        in: Window(from: failure.at - Slack.step, to: failure.at)
-      )
+    let justBefore = Window(from: failure.at - Slack.step, to: failure.at)
+    return failure.reason == .lockFile
+      && log.occurrences.contains(.serverReady, .serverReadyReadOnly, member: failure.member, in: justBefore)
   }
 }
 
@@ -56,7 +52,7 @@ extension Occurrence {
     }
   }
 
-  var isFailsafe: Bool { kind == .dcsFailsafe || kind == .leaderKept && reason == .failsafe }
+  var isFailsafe: Bool { kind == .dcsFailsafe || (kind == .leaderKept && reason == .failsafe) }
 
   /// Whether a member did not answer the leader's failsafe request, Patroni's only POST to others, or rejected it.
   var isFailedFailsafe: Bool { shows(.failsafeRequest) }
@@ -65,7 +61,7 @@ extension Occurrence {
   public var isAnswerOfStore: Bool { shows(.storeAnswered) || StoreRefusal(self) != nil }
 
   /// Whether a leader steps down because it could not use the DCS.
-  var isForWantOfStore: Bool {
+  var isDemotionForStoreFailure: Bool {
     (kind == .leaderDemoting || kind == .leaderDemoted) && (reason == .dcs || reason == .renewFailed)
   }
 

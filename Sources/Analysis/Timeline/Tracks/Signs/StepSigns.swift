@@ -10,11 +10,9 @@ extension Sign {
   public static var demoted: Sign { Sign(.leaderDemoted) }
   /// A primary steps down because its cluster is made a standby cluster.
   public static var stepToStandby: Sign {
-    Sign(.leaderDemoting, .leaderDemoted, .leaderRenewed) {
-      $0.reason == .standbyCluster || $0.shows(.standbyCluster)
-    }
+    Sign(.leaderDemoting, .leaderDemoted, .leaderRenewed) { $0.reason == .standbyCluster || $0.shows(.standbyCluster) }
   }
-  /// The lock is free.
+  /// The lock is free, and members compete for it.
   public static var race: Sign {
     Sign(.leaderReleased, .candidatePeerUnreachable, .candidatePeerAnswered, .candidateRefused, .candidatePeerRefused)
   }
@@ -23,7 +21,7 @@ extension Sign {
   public static var promotion: Sign { Sign(.promotionRequested) }
   public static var withdrawnPromotion: Sign { Sign(.leaderLost) { $0.action == .promote } }
   public static var newTimeline: Sign { Sign(.timelineSelected) }
-  /// A server ends its recovery, and tells how far it has got.
+  /// PostgreSQL ends recovery with `last completed transaction was at log time …`.
   public static var lastCommit: Sign { Sign(.recoveryLastTransaction) }
   public static var founding: Sign { Sign(.bootstrapSucceeded) }
 
@@ -36,7 +34,7 @@ extension Sign {
   public static var agentStart: Sign { Sign(.agentStarted) }
   public static var restartOrder: Sign {
     Sign(.operatorRequested, .operatorCommand, .agentRestart) {
-      $0.action == .restart || $0.kind == .agentRestart && $0.state == .initiated
+      $0.action == .restart || ($0.kind == .agentRestart && $0.state == .initiated)
     }
   }
   public static var restartUnderLock: Sign { Sign(.leaderRenewed) { $0.action == .restart } }

@@ -1,6 +1,6 @@
 import Model
 
-/// What can go wrong again and again.
+/// The kinds of trouble that can repeat; `ClusterTracks.episode` collects the lines of one.
 extension Sign {
   // MARK: - The lead
 
@@ -9,7 +9,7 @@ extension Sign {
   public static var renewalFailure: Sign { Sign(.leaderRenewFailed) }
   /// A member does not take the free lock.
   public static var declinedElection: Sign { Sign(.candidateRefused) }
-  /// A member finds that another one may not lead.
+  /// An agent finds another member unfit to lead.
   public static var unfitPeer: Sign { Sign(.candidatePeerRefused) }
   /// A switchover or a failover is asked for, and no member can take over.
   public static var refusedHandover: Sign { Sign(.operatorRefused) { $0.reason == .noCandidate } }
@@ -145,7 +145,9 @@ extension Sign {
   public static var removedWAL: Sign {
     Sign(.replicationWALMissing, .replicationSlotLost).where { line, tracks in !tracks.isOvercome(line) }
   }
-  public static var standbyAhead: Sign { Sign(.replicationAhead).where { line, tracks in tracks.isLastingLead(line) } }
+  public static var standbyAhead: Sign {
+    Sign(.replicationAhead).where { line, tracks in tracks.staysAheadOfUpstream(line) }
+  }
   public static var lag: Sign { Sign(.replicationLagging) }
   public static var noSynchronousStandby: Sign { Sign(.replicationSyncMissing) { $0.reason == nil } }
   /// A session gives up its wait for a synchronous standby.
