@@ -1,7 +1,7 @@
 import Model
 
 extension Conditions {
-  /// The first of an agent's rounds that have ended without a heartbeat for a minute, up to the end of the log.
+  /// The first round without a heartbeat, if such rounds last about as long as a failover and reach the end of the log.
   public func failingRounds(of member: String) -> Occurrence? {
     guard let agent = tracks.agents[member] else { return nil }
     let rounds = agent.signs.after(index: agent.heartbeats.last?.index ?? -1).filter {

@@ -3,7 +3,7 @@ public import Model
 /// What `patronictl list` last said of the cluster's members.
 public struct ClusterListing {
   private let members: [Occurrence]
-  /// Those that are listed as leaders: one, but for the groups of Citus.
+  /// The rows of the leaders; only Citus, with its groups, lists more than one.
   private let leaders: [Occurrence]
   /// A member that an earlier listing has and this one lacks.
   private let missing: String?
@@ -28,13 +28,15 @@ public struct ClusterListing {
     missing = earlier.last { !names.contains($0.member) }?.member
     pause = occurrences.last(.clusterMaintenanceListed).flatMap { $0.index > start ? $0 : nil }
     isOfOneCluster = occurrences.listsOneCluster
-    let news: Set<EventKind> = [
+    let leaderSigns: Set<EventKind> = [
       .leaderAcquired, .bootstrapSucceeded, .agentHeartbeat, .agentLockOwner, .serverReady, .clientWriteSucceeded,
     ]
-    isLatest = !occurrences.all.after(index: last.index).contains { news.contains($0.kind) || $0.mayTellOfNewLeader }
+    isLatest = !occurrences.all.after(index: last.index).contains {
+      leaderSigns.contains($0.kind) || $0.mayTellOfNewLeader
+    }
   }
 
-  /// Whether no leader is listed, which a piece of a listing does not prove.
+  /// Whether no leader is listed, although the listing may be incomplete.
   ///
   /// The primary of a paused cluster needs no leader lock.
   public var lacksLeader: Bool { isLatest && leaders.isEmpty && !isPaused }
@@ -44,7 +46,7 @@ public struct ClusterListing {
 
   public func has(_ member: String) -> Bool { members.contains { $0.member == member } }
 
-  /// Whether it has a leader, and replicas that all stream.
+  /// Whether the listing has a leader, and replicas that all stream.
   var showsAllStreaming: Bool {
     let replicas = members.filter { !leaders.contains($0) }
     return claim != nil && !replicas.isEmpty && replicas.allSatisfy { $0.state == .streaming || hasCaughtUp($0) }
@@ -58,7 +60,7 @@ public struct ClusterListing {
     return timeline < newest
   }
 
-  /// Whether a row shows a replica on the leader's timeline without lag; before 3.0.4, Patroni has no word for that.
+  /// Whether a row shows a replica on the leader's timeline without lag; Patroni before 3.0.4 never lists `streaming`.
   func hasCaughtUp(_ row: Occurrence) -> Bool {
     guard members.contains(row), !members.contains(where: { $0.state == .streaming }), let leader = leaders.only,
       leader != row, let timeline = row.integer(.timeline)
@@ -72,13 +74,13 @@ public struct ClusterListing {
     return "\(name) is the leader, but its PostgreSQL is listed as '\(state)'"
   }
 
-  /// A member on which nobody can rely, or the lack of automatic failover; nil if the listing shows neither.
+  /// A clause about a faulty or missing member, or about maintenance mode; nil if the listing shows none of these.
   public var reservation: String? {
     let texts = troubles.prefix(2).map(\.text)
-    return (texts.isEmpty ? nil : texts.joined(separator: ", and ")) ?? missing.flatMap {
-      isLatest ? "\($0) is no longer listed" : nil
-    }
-      ?? (isLatest && isPaused ? "maintenance mode is on: no standby takes over automatically" : nil)
+    guard texts.isEmpty else { return texts.joined(separator: ", and ") }
+    guard isLatest else { return nil }
+    if let missing { return "\(missing) is no longer listed" }
+    return isPaused ? "maintenance mode is on: no standby takes over automatically" : nil
   }
 
   /// What is wrong with a member.
@@ -112,15 +114,15 @@ public struct ClusterListing {
       if !leaders.contains(listed), listed[.lag] == "unknown" {
         return Trouble(code: .replicaLagging, text: "the lag of \(name) is not known", by: listed)
       }
-      guard let lag = listed.integer(.lag), lag >= Self.farBehind else { return nil }
+      guard let lag = listed.integer(.lag), lag >= Self.largeLagInMB else { return nil }
       return Trouble(code: .replicaLagging, text: "\(name) is \(lag) MB behind the leader", by: listed)
     }
   }
 
   /// A lag that no replica makes up for within seconds, in MB.
-  private static let farBehind = 1000
+  private static let largeLagInMB = 1000
 
-  /// What it says if it names a leader and nothing that is wrong.
+  /// A clause that sums up a listing with a leader and without any trouble.
   public var claim: String? {
     guard let name = leader, reservation == nil else { return nil }
     return "\(name) is listed as the leader" + (members.count > 1 ? ", and every member as running" : "")
@@ -141,7 +143,7 @@ extension Conditions {
   public var listing: ClusterListing? { ClusterListing(log.occurrences) }
 
   /// Whether a member's last row comes after a line, and shows that the member leads, streams or has caught up.
-  func isListedAsWell(_ member: String, after line: Occurrence) -> Bool {
+  func isListedAsHealthy(_ member: String, after line: Occurrence) -> Bool {
     guard let row = log.occurrences.last(.clusterMemberListed, member: member), row.index > line.index else {
       return false
     }
@@ -156,8 +158,7 @@ extension Conditions {
   public var pastBackOff: String? {
     let minutes = log.lastAt.seconds(since: log.firstAt) / 60
     return log.occurrences.of(.runtimeFailedEarlier).last { line in
-      guard let age = line[.value], isNamedLikeMember(line[.name] ?? "")
-      else { return false }
+      guard let age = line[.value], isNamedLikeMember(line[.name] ?? "") else { return false }
       let unit: Double = age.contains("d") ? 1440 : age.contains("h") ? 60 : 1
       return (Double(age.prefix(while: \.isNumber)) ?? 0) * unit <= minutes
     }.map { "; the pod \($0[.name] ?? "") kept failing until \($0[.value] ?? "") before its events were listed" }

@@ -9,7 +9,7 @@ extension Conditions {
       return "\(end[.name] ?? log.name(of: end.source)) has ended, and no line shows that it started again"
     }
     if let pause = openPause { return "\(log.name(of: pause.source)) has been paused since \(pause.at.timeOfDay)" }
-    if let loss = tracks.proxies.stranded, !isPassed(loss) { return strandedProxy }
+    if let loss = tracks.proxies.stranded, !hasClientSucceeded(after: loss) { return strandedProxy }
     return lastingRefusal
   }
 
@@ -34,21 +34,20 @@ extension Conditions {
 
   /// The last line of a client without times whose log ends in failures.
   package var untimedClientFailure: Evidence? {
-    tracks.clients.outsiders.clients.values.compactMap(\.lastingFailure).min { $0.arrival < $1.arrival }.map(
-      undatedEvidence
-    )
+    let failures = tracks.clients.outsiders.clients.values.compactMap(\.lastingFailure)
+    return failures.min { $0.arrival < $1.arrival }.map(undatedEvidence)
   }
 
   /// The end of a proxy or a pooler that did not start again, unless the whole cluster was stopped.
   public var lostEntrance: Occurrence? { lostEntrance(.proxy) ?? lostEntrance(.pooler) }
 
   package func lostEntrance(_ program: ComponentRole) -> Occurrence? {
-    // After a failed reload, the master process complains, and the old workers go on.
+    // After a failed reload, HAProxy's master process logs errors, but the old workers keep running.
     let reload = log.occurrences.of(.faultConfiguration).last { $0.role == .proxy }?.index ?? -1
     let failedStarts = log.occurrences.of(.faultOther).after(index: reload).filter { $0.reason == .noListener }
     let own = program == .proxy ? [tracks.proxies.stops[...], failedStarts[...]] : []
-    return lost(own.flatMap { $0.filter { $0[.frontend] == nil }.lastOfEachProgram }) { _ in true }
-      ?? lost(log.lastExits) { entrance(endedBy: $0) == program }
+    return lastFinalEnd(own.flatMap { $0.filter { $0[.frontend] == nil }.lastOfEachProgram }) { _ in true }
+      ?? lastFinalEnd(log.lastExits) { entrance(endedBy: $0) == program }
   }
 
   /// Whether a proxy or a pooler that ended is the only one of its Compose project, whose log has all services.
@@ -57,18 +56,19 @@ extension Conditions {
     return end.source == log || end[.name]?.isContainer(ofSource: self.log.name(of: log)) == true
   }
 
-  /// Nil if there are several proxies or poolers, or none.
+  /// The log of the only proxy or pooler; nil if there are several, or none.
   func onlyLog(of program: ComponentRole) -> SourceID? {
-    let named = log.sources.indices.filter { ComponentRole(entranceNamed: log.sources[$0].name) == program }.map {
-      SourceID($0)
-    }
-    return Set(log.chronology.events.lazy.filter { $0.event.role == program }.map(\.event.source)).union(named).only
+    let named = log.sources.indices.filter { ComponentRole(entranceNamed: log.sources[$0].name) == program }
+    let writers = Set(log.chronology.events.lazy.filter { $0.event.role == program }.map(\.event.source))
+    return writers.union(named.map { SourceID($0) }).only
   }
 
   /// The last of some ends that nothing followed: no start, no further line and no client that works.
-  private func lost(_ ends: [Occurrence], where isEntrance: (Occurrence) -> Bool) -> Occurrence? {
+  private func lastFinalEnd(_ ends: [Occurrence], where isEntrance: (Occurrence) -> Bool) -> Occurrence? {
     guard !log.occurrences.contains(.runtimeStoppingAll) else { return nil }
-    return ends.last { !isPassed($0) && !isHeard(after: $0) && isEntrance($0) && !isStarted(after: $0) }
+    return ends.last { end in
+      !hasClientSucceeded(after: end) && !isHeard(after: end) && isEntrance(end) && !isStarted(after: end)
+    }
   }
 
   /// Whether a proxy or a pooler ended, also in a container whose name does not tell; nil for other programs.
@@ -91,14 +91,10 @@ extension Conditions {
   }
 
   public var poolerSource: SourceID? {
-    log.occurrences.last(
-      .poolerLoginFailed,
-      .poolerServerClosed,
-      .poolerServerConnected,
-      .poolerStopping,
-      .poolerPaused
-    )?
-    .source
+    let kinds: [EventKind] = [
+      .poolerLoginFailed, .poolerServerClosed, .poolerServerConnected, .poolerStopping, .poolerPaused,
+    ]
+    return log.occurrences.last(kinds, member: nil)?.source
   }
 
   /// Whether a pooler has refused a client, or logged anything in a log of its own, lately or well into an open outage.
@@ -107,18 +103,19 @@ extension Conditions {
       tracks.poolers.sources.map { tracks.coverage.times(of: $0).last } + [tracks.poolers.clientsFailed.last?.at]
     let outage = tracks.clients.outages.of(.write, overlapping: Window(from: log.lastAt, to: nil)).last?.window.from
     // A pooler that cannot reach its server logs only once for each attempt.
-    let pause = poolerWithoutServer ?? unresolvedServer == nil ? Slack.step : ProxyTime.poolerAttempt
+    let reachesServer = poolerWithoutServer == nil && unresolvedServer == nil
+    let pause = reachesServer ? Slack.step : ProxyTime.poolerAttempt
     let since = min(log.lastAt - pause, outage.map { $0 + ClientTime.timeout } ?? log.lastAt)
     return times.compactMap(\.self).contains { $0 >= since }
   }
 
-  /// The pauses of poolers that nothing has undone, and that no client has passed.
+  /// The pauses of poolers that no command has ended, and after which no client has succeeded.
   package var openPauses: [PoolerPause] { tracks.poolerPauses.filter(isOpen) }
 
   /// The last command that stopped a pooler's traffic, if nothing let it go on.
   public var openPause: Occurrence? { tracks.poolerPauses.last(where: isOpen)?.line }
 
-  func isOpen(_ pause: PoolerPause) -> Bool { pause.end == nil && !isPassed(pause.line) }
+  func isOpen(_ pause: PoolerPause) -> Bool { pause.end == nil && !hasClientSucceeded(after: pause.line) }
 
   func pause(begunBy line: Occurrence) -> PoolerPause? {
     tracks.poolerPauses[tracks.poolerPauses.partitioningIndex { $0.line.index >= line.index }...].first
@@ -134,24 +131,21 @@ extension Conditions {
   /// The line that shows the end of a pooler's pause.
   public func end(ofPause line: Occurrence) -> Occurrence? { pause(begunBy: line)?.end }
 
-  /// Whether a client has worked since a line; what had begun before may end a moment later.
-  private func isPassed(_ line: Occurrence) -> Bool {
-    log.occurrences.last(.clientWriteSucceeded, .clientReadSucceeded).map {
-      $0.at.seconds(since: line.at) >= Slack.step
-    }
-      ?? false
+  /// Whether a client has succeeded well after a line; a request that began earlier may end a moment after the line.
+  private func hasClientSucceeded(after line: Occurrence) -> Bool {
+    guard let success = log.occurrences.last(.clientWriteSucceeded, .clientReadSucceeded) else { return false }
+    return success.at.seconds(since: line.at) >= Slack.step
   }
 
   /// Whether a program of the same kind began after an end; it may have nothing to log for a long time then.
   private func isStarted(after end: Occurrence) -> Bool {
     let start: EventKind = entrance(endedBy: end) == .proxy ? .proxyStarting : .poolerStarting
     return log.occurrences.of(start, .runtimeStateChanged).after(index: end.index).contains { line in
-      line.kind == start
-        || line[.name] == end[.name] && [.starting, .started, .healthy].contains(line.state)
+      line.kind == start || (line[.name] == end[.name] && [.starting, .started, .healthy].contains(line.state))
     }
   }
 
-  /// Whether the program that a line is about went on.
+  /// Whether the program that a line is about has logged anything later.
   public func isHeard(after line: Occurrence) -> Bool {
     let name = line[.name] ?? log.name(of: line.source)
     return log.sourcesByName[name, default: []].contains { index in
@@ -160,7 +154,7 @@ extension Conditions {
     }
   }
 
-  /// Any line shows that a container runs, except the last words that may arrive after Compose has reported its exit.
+  /// Whether a container has logged a line without a timestamp after Compose reported its exit in the same input.
   private func hasLineWithoutTime(in source: SourceID, after exit: Occurrence) -> Bool {
     guard log.sources[source]?.input == log.sources[exit.source]?.input else { return false }
     return log.lastUnstampedArrivals[source].map { $0 > exit.arrival } ?? false

@@ -3,11 +3,10 @@ import Model
 
 /// Clients that are turned away again and again up to the end of the log, which the leader's heartbeats do not show.
 extension Conditions {
-  /// Who turns them away, and until when; nil if nobody does.
+  /// A clause that names the program that refuses clients, and until when; nil if there is none.
   var lastingRefusal: String? {
     poolerRefusal ?? poolerWithoutServer ?? unresolvedServer ?? proxyRefusal ?? addressFailure ?? addressFault
-      ?? missingAddress
-      ?? standbyRefusal ?? alternatingFailures
+      ?? missingAddress ?? standbyRefusal ?? alternatingFailures
   }
 
   /// Earlier failures say nothing about the end of the log.
@@ -19,21 +18,20 @@ extension Conditions {
     return failures.within(Window(from: last.at - Horizon.series, to: nil)).count < 3 ? nil : last
   }
 
-  /// The same for a pooler, which may have reached a server since, or logged other things for long enough.
+  /// The last of several failures of a pooler, unless the pooler has since reached a server or has stopped failing.
   private func lastOfPooler(_ failures: [Occurrence]) -> Occurrence? {
     guard let last = lastOfSeveral(failures) else { return nil }
     let isConnected = tracks.poolers.serverConnected.last.map { $0.index > last.index } ?? false
-    return !isHeard(after: last) || tracks.goesOn(failures) && !isConnected ? last : nil
+    return !isHeard(after: last) || (tracks.goesOn(failures) && !isConnected) ? last : nil
   }
 
-  /// Only for reasons that all clients meet; wrong passwords are their own mistakes.
+  /// A pooler's refusals for a reason that affects all clients, which a wrong password does not.
   var poolerRefusal: String? {
     let reasons: [Reason] = [.tooMany, .waitTimeout, .loginTimeout, .serverLogin]
-    return lastOfPooler(tracks.poolers.clientsFailed.within(recently).filter { reasons.contains($0.reason ?? .other) })
-      .map {
-        let whose = tracks.poolers.lacksDatabase($0) ? " of the missing database \($0[.database] ?? "")" : ""
-        return "\(log.name(of: $0.source)) sent clients\(whose) away until \($0.at.timeOfDay)"
-      }
+    let refusals = tracks.poolers.clientsFailed.within(recently).filter { reasons.contains($0.reason ?? .other) }
+    guard let last = lastOfPooler(refusals) else { return nil }
+    let whose = tracks.poolers.lacksDatabase(last) ? " of the missing database \(last[.database] ?? "")" : ""
+    return "\(log.name(of: last.source)) sent clients\(whose) away until \(last.at.timeOfDay)"
   }
 
   var poolerWithoutServer: String? {
@@ -50,10 +48,8 @@ extension Conditions {
     guard tracks.poolers.sources.count == 1, poolerWithoutServer ?? unresolvedServer != nil else { return nil }
     let lookups = log.occurrences.of(.faultNameUnresolved, in: recently).filter { $0.role == .pooler }
     let reached = tracks.poolers.failedAttempts.last(where: \.hadLoggedIn)?.by.index ?? -1
-    let failures = (tracks.poolers.failedAttempts.within(recently).map(\.by) + lookups).filter { $0.index >= reached }
-      .sorted {
-        $0.index < $1.index
-      }
+    let attempts = tracks.poolers.failedAttempts.within(recently).map(\.by) + lookups
+    let failures = attempts.filter { $0.index >= reached }.sorted { $0.index < $1.index }
     let failing = Set(failures.compactMap { $0[.database] }.filter { !ProxyHistory.isForReads($0) })
     let used = Set(tracks.poolers.serverConnected.compactMap { $0[.database] })
     return !used.isEmpty && used.isSubset(of: failing) ? lastRun(of: failures) : nil
@@ -64,7 +60,7 @@ extension Conditions {
     Array(failures.after(index: tracks.clients.writesSucceeded.last?.index ?? -1)).runs.last
   }
 
-  /// A pooler that logs no connections says nothing else about a container that has stopped.
+  /// Failed lookups of the leader's name, the only sign of a stopped container in a pooler log without connections.
   var unresolvedServer: String? {
     let leader = tracks.leadership.terms.last?.member
     let failures = log.occurrences.of(.faultNameUnresolved, in: recently).filter {
@@ -83,9 +79,8 @@ extension Conditions {
   /// The sessions for writes that got no server since the last one that did, if that goes on.
   var sessionsRefusedByProxy: [Occurrence]? {
     let sessions = log.occurrences.of(.proxySessionEnded, in: recently)
-    let failed = Dictionary(grouping: sessions.filter { $0.reason != nil && !tracks.proxies.isForeign($0) }) {
-      $0[.backend]
-    }
+    let refused = sessions.filter { $0.reason != nil && !tracks.proxies.isForeign($0) }
+    let failed = Dictionary(grouping: refused) { $0[.backend] }
     let leader = tracks.leadership.terms.last?.member
     let served = failed.isEmpty ? [] : sessions.filter(\.isServed)
     // Sessions are logged at their end, so one that was served may have begun before the trouble.
@@ -99,10 +94,9 @@ extension Conditions {
       let latest = [lastServed[backend], lastByLeader].compactMap(\.self).max()
       return failures.filter { failure in latest.map { failure.sessionStart >= $0 } ?? true }
     }.sorted { $0.index < $1.index }
-    guard let last = lastOfSeveral(unserved),
-      tracks.goesOn(unserved) || !isHeard(after: last) && tracks.coverage.silence(after: last) < Slack.report,
-      !tracks.proxies.isReopened(after: last)
-    else { return nil }
+    guard let last = lastOfSeveral(unserved) else { return nil }
+    func logEndsWithFailure() -> Bool { !isHeard(after: last) && tracks.coverage.silence(after: last) < Slack.report }
+    guard tracks.goesOn(unserved) || logEndsWithFailure(), !tracks.proxies.isReopened(after: last) else { return nil }
     return lastRun(of: unserved)
   }
 
@@ -112,7 +106,7 @@ extension Conditions {
     return "the virtual IP address could not be moved until \(last.at.timeOfDay)"
   }
 
-  /// keepalived may stand before a proxy on any node, so another node's MASTER state is as good as the leader's.
+  /// keepalived's `(VI_1) Entering FAULT STATE` on the leader, unless any node, which may run a proxy, is MASTER.
   private var addressFault: String? {
     guard let leader = tracks.leadership.terms.last?.member,
       let fault = log.occurrences.of(.faultOther, member: leader).last(where: { $0.reason == .addressFault }),
@@ -129,11 +123,8 @@ extension Conditions {
   /// vip-manager reports every ten seconds; a second one on the same node may keep an address for the replicas.
   private var missingAddress: String? {
     guard let term = tracks.leadership.terms.last, term.ended == nil else { return nil }
-    let lines = log.occurrences.of(
-      .runtimeAddress,
-      member: term.member,
-      in: Window(from: max(term.from, log.lastAt - Horizon.series), to: nil)
-    )
+    let recent = Window(from: max(term.from, log.lastAt - Horizon.series), to: nil)
+    let lines = log.occurrences.of(.runtimeAddress, member: term.member, in: recent)
     guard lines.allSatisfy({ [.absent, .down].contains($0.state) }), let last = lastOfSeveral(lines),
       tracks.goesOn(lines)
     else { return nil }
@@ -149,7 +140,7 @@ extension Conditions {
     return "writes went to the standby \(member), which refused them, until \(last.at.timeOfDay)"
   }
 
-  /// A success between failures proves nothing if only some of the ways lead to the primary.
+  /// Writes that fail between successes, as when only some of the routes lead to the primary.
   private var alternatingFailures: String? {
     let recent = tracks.clients.outages.of(.write, overlapping: Window(from: log.lastAt - Horizon.series, to: nil))
     let failures = recent.compactMap { $0.failures.last { !$0.isStatementError } }

@@ -42,12 +42,10 @@ extension Conditions {
       silences.silence(of: term.member)?.meaning != .witnessed,
       let span = tracks.servers[term.member]?.spans.last, span.state == .promoting || abandonedWait != nil
     else { return nil }
-    // Waiting out one attempt of the WAL receiver is usual.
+    // A promotion often has to wait for one connection attempt of the WAL receiver.
     let late = Window(from: span.from + PatroniDefaults.lateRound, to: nil)
     guard !log.occurrences.contains(.clientWriteSucceeded, in: late), !silences.mayHaveEndedUnseen(since: span.from)
-    else {
-      return nil
-    }
+    else { return nil }
     let isRefusing =
       log.occurrences.contains(.serverRefusedWrite, member: term.member, in: late)
       || log.occurrences.last(.clientWriteFailed, in: late)?.reason == .readOnly
@@ -56,7 +54,7 @@ extension Conditions {
 
   /// The last line in which Patroni waits for the leader's promotion, if it then gave up waiting and nothing shows the end.
   ///
-  /// It waits for one round and wakes up early if the promotion ends; after that it logs the usual heartbeat in any case.
+  /// Patroni waits for one round, or less if the promotion ends. After that it logs the usual heartbeat in any case.
   public var abandonedWait: Occurrence? {
     guard let term = tracks.leadership.terms.last, tracks.servers[term.member]?.hasServerLog == false,
       let agent = tracks.agents[term.member], let wait = log.occurrences.last(.leaderRenewed, member: term.member),
@@ -65,10 +63,10 @@ extension Conditions {
       !log.occurrences.contains(.clientWriteSucceeded, .timelineOfLeader, in: Window(from: wait.at, to: nil))
     else { return nil }
     let round = agent.pace.round
-    let isFull =
+    let waitedFullRound =
       wait.at.seconds(since: term.from) > round - Slack.stamp
       && abs(beat.at.seconds(since: wait.at) - round) < Slack.burst
-    return isFull ? wait : nil
+    return waitedFullRound ? wait : nil
   }
 
   /// The leader if its server is starting when the log ends, while it renews the lock.
@@ -79,7 +77,7 @@ extension Conditions {
     return tracks.servers[member]?.finalState == .starting ? member : nil
   }
 
-  /// The last word on the lock, if it is that a primary goes on without it.
+  /// The last line about the lock, if it says that a primary keeps running without the lock.
   public var primaryWithoutLock: Occurrence? {
     log.occurrences.last(.agentHeartbeat, .agentPauseChanged, .leaderKept, .leaderAcquired).flatMap {
       $0.kind == .leaderKept ? $0 : nil
@@ -93,16 +91,10 @@ extension Conditions {
     }
   }
 
-  /// A leader's last word, if it is that it still waits for its server to stop.
+  /// A leader's last status line, if it says that Patroni still waits for PostgreSQL to stop.
   public func openHandover(of member: String) -> Occurrence? {
-    let last = log.occurrences.last(
-      .leaderRenewed,
-      .leaderReleased,
-      .leaderAcquired,
-      .agentHeartbeat,
-      .agentLockOwner,
-      member: member
-    )
+    let kinds: [EventKind] = [.leaderRenewed, .leaderReleased, .leaderAcquired, .agentHeartbeat, .agentLockOwner]
+    let last = log.occurrences.last(kinds, member: member)
     return last?.shows(.taskHandsOver) == true ? last : nil
   }
 }

@@ -5,16 +5,16 @@ import Model
 extension MemberAtEnd {
   /// Whether its last attempt to follow got no connection to the upstream, or no answer on it.
   package var cannotConnect: Bool {
-    let failures = occurrences.of(
-      [.replicationConnectFailed, .replicationBroken, .replicationReceiverStopped, .rewindImpossible],
-      member: member
-    )
-    let last = failures.last {
-      $0.kind == .rewindImpossible
-        ? $0.reason == .unreachable && !$0.isRewindRuledOut && log.lastAt < $0.at + tracks.timing.ttl
-        : $0.role == .server && ($0.kind == .replicationConnectFailed || $0.reason == .timeout)
+    let kinds: [EventKind] = [
+      .replicationConnectFailed, .replicationBroken, .replicationReceiverStopped, .rewindImpossible,
+    ]
+    let last = occurrences.of(kinds, member: member).last { line in
+      guard line.kind == .rewindImpossible else {
+        return line.role == .server && (line.kind == .replicationConnectFailed || line.reason == .timeout)
+      }
+      return line.reason == .unreachable && !line.isRewindRuledOut && log.lastAt < line.at + tracks.timing.ttl
     }
-    return last?.index ?? -1 > lastAnswer?.index ?? -1 && rewindObstacle == nil
+    return (last?.index ?? -1) > (lastAnswer?.index ?? -1) && rewindObstacle == nil
   }
 
   /// Whether its stream broke after the leader's last line, so that the leader may have died.
@@ -25,7 +25,7 @@ extension MemberAtEnd {
     return loss.index > heard.index
   }
 
-  /// An error about its slot or its history shows a connection, too.
+  /// The last line that shows a connection to the upstream, as even an error about a slot or a timeline does.
   private var lastAnswer: Occurrence? {
     let kinds: [EventKind] = [
       .replicationStreaming, .replicationSlotChanged, .replicationWALMissing, .replicationAhead, .timelineDiverged,
@@ -42,7 +42,7 @@ extension MemberAtEnd {
     let attempt = Window(from: last.at - Slack.step, to: last.at + Slack.stamp)
     let lines = occurrences.of(.rewindFailed, .rewindImpossible, member: member, in: attempt)
     if let error = lines.first(where: { $0.shows(.rewindRefused) })?[.error] { return .error(error) }
-    // Patroni tries in every round, and has the reason only in a traceback.
+    // Patroni logs `Exception when working with leader` in every round, with the reason only in a traceback.
     let lately = Window(from: log.lastAt - tracks.timing.ttl, to: nil)
     let failures = occurrences.of(.rewindImpossible, member: member, in: lately).filter { $0.reason == .unreachable }
     guard let first = failures.first, failures.last == last else { return nil }
@@ -62,12 +62,12 @@ extension MemberAtEnd {
     }
   }
 
-  /// The loss of the DCS member on its host, if it was missed then, too, and that host still gives no answer.
+  /// The loss of the DCS member on this member's host, if neither that DCS member nor the agent there answers since.
   var lossOfHost: Occurrence? {
     let lately = Window(from: log.lastAt - tracks.timing.ttl, to: nil)
     guard let loss = tracks.store.lostMembers.first(where: { $0.name == member })?.by,
-      let probe = occurrences.of(.dcsPeerLost, in: lately).last(where: { $0[.peer] == loss[.peer] && $0[.error] != nil }
-      ),
+      case let probes = occurrences.of(.dcsPeerLost, in: lately),
+      let probe = probes.last(where: { $0[.peer] == loss[.peer] && $0[.error] != nil }),
       probe.shows(.dcsSilentHost)
     else { return nil }
     let contact = occurrences.of(.candidatePeerUnreachable, .candidatePeerAnswered).after(index: loss.index).last {
@@ -85,7 +85,7 @@ extension Conditions {
     }.first
   }
 
-  /// The instances of systemd's templates on a host; one without any is taken to run those of the others.
+  /// The instances of systemd's template units on a host; a host without a log is assumed to run those of the others.
   package func units(on host: String) -> Set<String> {
     let named = log.occurrences.of(.runtimeExited, .runtimeStateChanged).suffix(200).compactMap { line in
       line.event.unit.flatMap {

@@ -1,7 +1,7 @@
 import Model
 
 extension Conditions {
-  /// The one state of a member, which report, advice and the live chain read.
+  /// A member's state at the end of the log, shared by the report, the advice and the chain that `tail` shows.
   package func end(of member: String) -> MemberEnd { MemberAtEnd(member, in: self).end }
 
   func belief<Value>(in span: StateSpan<Value>) -> Belief<Value> {
@@ -37,7 +37,9 @@ extension MemberAtEnd {
     return end
   }
 
-  /// Nil while its Patroni runs, or may run; a start does a standby no harm, so its silence needs no witness.
+  /// The span since which Patroni has been gone; nil while Patroni runs, or may run.
+  ///
+  /// Starting Patroni does a standby no harm, so a standby's silence needs no witness.
   private var goneAgent: StateSpan<MemberEnd.Agent>? {
     guard tracks.manager == .patroni, let agent else { return nil }
     guard agent.state == .silent else { return agent.state == .stopped ? agent : nil }
@@ -56,7 +58,7 @@ extension MemberAtEnd {
     return nextRound == nil && log.lastAt <= last + pace.expiry
   }
 
-  /// What a server did last is outdated once its Patroni is gone, unless it is a second primary.
+  /// The server's last state, which is outdated once Patroni is gone, unless the server is a second primary.
   var server: StateSpan<MemberEnd.Server>? {
     let last = lastServer
     let isSecondPrimary = last?.state == .primary && !isLeader
@@ -75,17 +77,16 @@ extension MemberAtEnd {
   private func lock(in term: LeaderTerm) -> MemberEnd.Lock? {
     let expiry = tracks.timing.pace(of: member).expiry
     let lately = Window(from: log.lastAt - expiry, to: nil)
-    let own = occurrences.last(.agentHeartbeat, .leaderAcquired, .leaderRenewed, member: member, in: lately)
+    let renewal = occurrences.last(.agentHeartbeat, .leaderAcquired, .leaderRenewed, member: member, in: lately)
     let isListed = row.map { $0.state == .running && $0.statedRole != .replica && lately.contains($0.at) } == true
-    if term.ended != nil && !isListed || tracks.isLockFree || changes.isMissedByAll(term) { return .lost }
+    let hasEnded = term.ended != nil && !isListed
+    if hasEnded || tracks.isLockFree || changes.isMissedByAll(term) { return .lost }
     let hasItsRole = term.isStandbyLeader || history?.finalState == .primary
-    if isListed || own != nil && hasItsRole { return .renewed }
-    let attempt = occurrences.last(
-      .replicationConnectFailed,
-      .replicationStreaming,
-      .replicationWALMissing,
-      .timelineDiverged
-    )
+    if isListed || (renewal != nil && hasItsRole) { return .renewed }
+    let kinds: [EventKind] = [
+      .replicationConnectFailed, .replicationStreaming, .replicationWALMissing, .timelineDiverged,
+    ]
+    let attempt = occurrences.last(kinds, member: nil)
     if attempt?.kind == .replicationConnectFailed { return .lost }
     guard !tracks.isLogging(member), let reads = tracks.lock.shown.last, reads.state == .held(by: member),
       let last = reads.latest, lately.contains(last.at)

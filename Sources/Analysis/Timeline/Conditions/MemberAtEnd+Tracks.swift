@@ -1,14 +1,14 @@
 import Algorithms
 import Model
 
-/// The last span of each of a member's tracks, which reaches the end of the log; lanes and end state both take it.
+/// The last span of each of a member's tracks, from which both the timeline's lanes and the end state are built.
 extension MemberAtEnd {
   var history: ServerHistory? { tracks.servers[member] }
   var term: LeaderTerm? { tracks.leadership.terms.last }
   var isLeader: Bool { term?.member == member }
   private var lastLine: Occurrence? { occurrences.last(of: member, where: \.isWrittenByMember) }
 
-  /// Its row in the last listing, if nothing happened to it after that.
+  /// The member's row in `patronictl list`, unless its server has changed state or exited since.
   var row: Occurrence? {
     let later = [history?.spans.last?.began, occurrences.last(.runtimeExited, member: member)]
     return occurrences.last(.clusterMemberListed, member: member).flatMap { row in
@@ -16,7 +16,7 @@ extension MemberAtEnd {
     }
   }
 
-  /// A diverged member is listed as `running`, too, so that word decides nothing.
+  /// The server's state by its row; `running` decides nothing, because a diverged member is listed so, too.
   private var listed: StateSpan<MemberEnd.Server>? {
     guard let row else { return nil }
     // patronictl lists the members right after a switchover, while Patroni restarts the old leader.
@@ -37,7 +37,7 @@ extension MemberAtEnd {
 
   // MARK: - Server
 
-  /// As its lines leave it, whatever has become of its agent.
+  /// The server's last state by its row and its own lines, regardless of the agent's state.
   var lastServer: StateSpan<MemberEnd.Server>? {
     if let listed { return listed }
     let own = ownServer
@@ -74,10 +74,8 @@ extension MemberAtEnd {
       return silence == nil
         ? presumed(span.state == .stopping ? .stopping : .starting, .lastLine) : presumed(.down, .outdated)
     case .primary where !isLeader && term?.isStandbyLeader != true:
-      // A former primary that has lived on beyond its log may long be a standby.
-      if silences.silence(of: member)?.meaning == .cut || tracks.coverage.routine.isSearchResult {
-        return nil
-      }
+      // A former primary whose log was cut may have become a standby long ago.
+      if silences.silence(of: member)?.meaning == .cut || tracks.coverage.routine.isSearchResult { return nil }
       guard outlivesItsTerm else { return silence ?? presumed(.unresponsive, .outdated) }
       return presumed(.primary, silence != nil || isOutdated(span) ? .outdated : .lastLine)
     case .primary, .recovery, .promoting:
@@ -113,14 +111,15 @@ extension MemberAtEnd {
     let isFormer = tracks.leadership.terms.dropLast().last?.member == member
     // Its server may log until the next heartbeat is due.
     let late = isFormer ? term.lateBeat?.advanced(bySeconds: tracks.timing.round) : nil
-    return lastLine?.at.seconds(since: late ?? term.from) ?? 0 > Slack.step && !silences.isLongUnseen(member)
-      || silences.silence(ofPrimary: member, around: term.from)?.leavesServerRunning == true
+    let hasLoggedSince = (lastLine?.at.seconds(since: late ?? term.from) ?? 0) > Slack.step
+    if hasLoggedSince, !silences.isLongUnseen(member) { return true }
+    return silences.silence(ofPrimary: member, around: term.from)?.leavesServerRunning == true
   }
 
-  /// Only a server in recovery asks another one for WAL.
+  /// Whether the server has asked another one for WAL, which only a server in recovery does.
   private var isReplicating: Bool {
     let last = occurrences.of(.replicationStreaming, .replicationWALMissing, .timelineDiverged, member: member).last
-    return last.map { $0.statedRole != .upstream && $0.role == .server || $0.event.cannotFollow } ?? false
+    return last.map { ($0.statedRole != .upstream && $0.role == .server) || $0.event.cannotFollow } ?? false
   }
 
   // MARK: - Start
@@ -156,14 +155,12 @@ extension MemberAtEnd {
   var replication: StateSpan<MemberEnd.Replication>? {
     if let listed { return listed.state == .standby ? listed.meaning(.streaming, .shown) : nil }
     let server = lastServer?.state
-    guard history?.finalState != .primary, server != .primary, let own = tracks.replication[member] else {
-      return nil
-    }
+    guard history?.finalState != .primary, server != .primary, let own = tracks.replication[member] else { return nil }
     if let divergence { return StateSpan(.diverged, .presumed(.lastLine), since: divergence) }
     guard [.standby, .running, nil].contains(server) else { return nil }
-    guard let last = own.track.spans.last else { return followingAllAlong }
+    guard let last = own.track.spans.last else { return streamFromBeforeLog }
     if own.isStreamingAtEnd { return last.meaning(.streaming, .presumed(.lastLine)) }
-    // Without a stream, a standby may live on the archive.
+    // Without a stream, a standby may still restore WAL from the archive.
     if let file = occurrences.last(.recoveryRestored, member: member), file.index >= last.latest?.index ?? 0 {
       return StateSpan(.restoring, .presumed(.lastLine), since: file)
     }
@@ -173,8 +170,10 @@ extension MemberAtEnd {
     return last.meaning(.broken, .presumed(.lastLine))
   }
 
-  /// A stream that began before the log; Patroni follows a new leader in the same words whether or not its server can.
-  private var followingAllAlong: StateSpan<MemberEnd.Replication>? {
+  /// A stream that began before the log, presumed from heartbeats if the leader has not changed.
+  ///
+  /// After a change, Patroni logs `following a leader` whether or not PostgreSQL can follow.
+  private var streamFromBeforeLog: StateSpan<MemberEnd.Replication>? {
     guard let beats = tracks.agents[member]?.heartbeats, let first = beats.first, let last = beats.last,
       last.index > occurrences.last(.candidateRefused, member: member)?.index ?? -1,
       term.map({ $0.ended == nil && $0.from <= first.at }) ?? true, history?.spans.map(\.state) == [.recovery],
@@ -192,10 +191,9 @@ extension MemberAtEnd {
       default: true
       }
     }
-    guard let reported = reported ?? rivalPromotion, !silences.mayHaveEndedUnseen(since: reported.at) else {
-      return nil
-    }
-    if conditions.isListedAsWell(member, after: reported) { return nil }
+    guard let reported = reported ?? rivalPromotion, !silences.mayHaveEndedUnseen(since: reported.at),
+      !conditions.isListedAsHealthy(member, after: reported)
+    else { return nil }
     let healed = occurrences.last(.rewindSucceeded, .cloneSucceeded, member: member)
     let stream = tracks.replication[member]?.lastingStream(after: reported.at)
     return (healed?.index ?? -1) < reported.index && stream == nil ? reported : nil
@@ -231,9 +229,7 @@ extension MemberAtEnd {
       }
       return down ?? StateSpan(.stopped, .presumed(.others), since: line)
     }
-    if let kill = conditions.lastingKill(of: member) {
-      return StateSpan(.detached, .presumed(.lastLine), since: kill)
-    }
+    if let kill = conditions.lastingKill(of: member) { return StateSpan(.detached, .presumed(.lastLine), since: kill) }
     guard let last = own.signs.last else { return nil }
     if hasGivenUp, history?.finalState == .unknown { return StateSpan(.stopped, .presumed(.lastLine), since: last) }
     if let round = conditions.failingRounds(of: member) { return StateSpan(.failing, .shown, since: round) }
@@ -245,10 +241,8 @@ extension MemberAtEnd {
     if let lastLine, lastLine.hasTime, lastLine.event.cannotFollow, lastLine.at > exit.at + RuntimeTime.stopGrace {
       return true
     }
-    // An agent whose lines are all there tells itself what became of its server.
-    if let agent = tracks.agents[member], agent.logsRounds, agent.signs.last?.index ?? -1 > exit.index {
-      return false
-    }
+    // An agent that logs every round reports the state of its server itself.
+    if let agent = tracks.agents[member], agent.logsRounds, agent.signs.last?.index ?? -1 > exit.index { return false }
     // A host goes on logging after the end of one unit, but a stopped container logs nothing.
     guard exit.kind == .runtimeExited, exit.event.unit == nil, exit.reason != .unit,
       let source = log.directory.source(of: member),
@@ -272,7 +266,7 @@ extension MemberAtEnd {
     return last?.kind == .faultSystemIDMismatch || last?.kind == .agentStartFailed
   }
 
-  /// A single request may fail, and the next one succeed.
+  /// The agent's loss of the DCS, if it has outlasted `retry_timeout`; a single failed request proves nothing.
   var contact: StateSpan<MemberEnd.Contact>? {
     guard let cut = tracks.store.unreachable.last(where: { $0.member == member }), cut.window.to == nil,
       log.lastAt.seconds(since: cut.window.from) > tracks.timing.retryTimeout,
@@ -283,7 +277,6 @@ extension MemberAtEnd {
 }
 
 extension Conditions {
-
   /// Whether a standby's last two runs ended in a failure of replay, and the present one has not outlasted them yet.
   public func keepsFailingInRedo(_ name: String) -> Bool {
     guard let spans = tracks.servers[name]?.spans, let run = spans.last, run.state == .recovery else { return false }

@@ -19,7 +19,7 @@ public struct MemberAtEnd: ReadsConditions {
       && tracks.replication[member]?.lastingStream(after: full.at) == nil
   }
 
-  /// Whether its last word is that it has left the leader's history or lacks WAL; a newer timeline may be the right one.
+  /// Whether the standby last reported a diverged timeline or missing WAL; a newer timeline may be the right one.
   package var cannotFollow: Bool {
     if let divergence { return divergence.reason != .behind }
     let last = occurrences.last(.replicationWALMissing, .serverReady, .cloneStarted, .cloneSucceeded, member: member)
@@ -30,7 +30,7 @@ public struct MemberAtEnd: ReadsConditions {
 
   public var isStreamRefused: Bool { !streamRefusals.isEmpty }
 
-  /// Patroni creates a missing slot within two rounds.
+  /// What the upstream has lacked for two rounds, the time in which Patroni creates a missing slot.
   public var lackOfUpstream: UpstreamLack? {
     let refusals = streamRefusals
     let lasting = refusals.first.flatMap { last in
@@ -39,7 +39,7 @@ public struct MemberAtEnd: ReadsConditions {
     return lasting?[.slot].map { .slot($0) } ?? lasting?[.path].map { .historyFile($0) }
   }
 
-  /// The reason is followed by a line that the member is not the healthiest.
+  /// Whether Patroni last declined to lead with `Watchdog device is not usable`, which one more refusal may follow.
   public var lacksWatchdog: Bool {
     occurrences.of(.candidateRefused, member: member).suffix(2).contains { $0.reason == .watchdog }
   }
@@ -52,9 +52,8 @@ public struct MemberAtEnd: ReadsConditions {
     let kinds: [EventKind] = [
       .replicationStreaming, .replicationConnectFailed, .replicationSlotChanged, .replicationBroken,
     ]
-    return occurrences.of(kinds, member: member).reversed().filter { $0.role == .server }.prefix(
-      while: \.isStreamRefused
-    )
+    let attempts = occurrences.of(kinds, member: member).reversed().filter { $0.role == .server }
+    return attempts.prefix(while: \.isStreamRefused)
   }
 
   /// The most specific reason since the server last ran.
@@ -70,7 +69,7 @@ public struct MemberAtEnd: ReadsConditions {
       ? .unclear : .environment
   }
 
-  /// By the server's last complaint, and the lines just before it that name an address or a setting.
+  /// What keeps PostgreSQL from starting, by its last error and the preceding lines that name an address or a setting.
   public var obstacle: StartObstacle? {
     let lines = occurrences.of(.serverStartFailed, .faultConfiguration, member: member).filter { $0.role == .server }
     guard let last = lines.last else { return nil }
@@ -98,23 +97,17 @@ public struct MemberAtEnd: ReadsConditions {
 
   /// The upstream's refusal of its replication login at the last attempt to stream or to copy the data.
   public var refusedLogin: Occurrence? {
-    let last = occurrences.last(
-      .replicationConnectFailed,
-      .replicationStreaming,
-      .cloneFailed,
-      .cloneSucceeded,
-      member: member
-    )
+    let kinds: [EventKind] = [.replicationConnectFailed, .replicationStreaming, .cloneFailed, .cloneSucceeded]
+    let last = occurrences.last(kinds, member: member)
     guard let last, last.kind == .cloneFailed else { return last?.reason == .authentication ? last : nil }
-    // pg_basebackup's own words have no time; with one, the line is about a client of this server.
-    let words = Window(from: last.at.advanced(bySeconds: -tracks.timing.ttl), to: last.at)
-    return occurrences.of(.faultAuthentication, member: member, in: words).last { $0.event.stamp == nil }
-      ?? occurrences.of(.cloneFailed, member: member, in: words).last { $0.shows(.missingRole) }
+    // pg_basebackup's messages have no timestamp; a line with a timestamp is about a client of this server.
+    let attempt = Window(from: last.at.advanced(bySeconds: -tracks.timing.ttl), to: last.at)
+    return occurrences.of(.faultAuthentication, member: member, in: attempt).last { $0.event.stamp == nil }
+      ?? occurrences.of(.cloneFailed, member: member, in: attempt).last { $0.shows(.missingRole) }
   }
 
   /// Whether a reinit or a rewind began after the last sign of trouble, has not failed, and has not brought it back yet.
   public var isRepairOrdered: Bool {
-    let last = lastTrouble
     let own = occurrences.of(.cloneStarted, .cloneSucceeded, .rewindStarted, .rewindSucceeded, member: member)
     let orders = occurrences.of(.operatorCommand, .operatorRequested, .operatorAnswered).filter { order in
       order.action == .reinit && order.state != .failed
@@ -122,15 +115,14 @@ public struct MemberAtEnd: ReadsConditions {
     }
     // A reinit that patronictl has ordered shows only in these lines until it is done.
     let rounds = occurrences.of(.agentTaskRunning, member: member).filter { $0.action == .reinit }
-    guard let repair = (own + orders + rounds).max(by: { $0.index < $1.index }), repair.index > last else {
-      return false
-    }
+    let repair = (own + orders + rounds).max { $0.index < $1.index }
+    guard let repair, repair.index > lastTroubleIndex else { return false }
     let hasEnded = [.cloneSucceeded, .rewindSucceeded].contains(repair.kind)
     return !hasEnded || conditions.restoration(of: member, after: repair.at) == nil
   }
 
   /// The position of the last line that shows that the member needs new data, or of the last change of the leader.
-  private var lastTrouble: Int {
+  private var lastTroubleIndex: Int {
     let kinds: [EventKind] = [
       .timelineDiverged, .serverStartFailed, .replicationWALMissing, .replicationAhead, .cloneFailed, .rewindFailed,
       .rewindImpossible, .faultDataLost, .faultDataCorrupt, .faultSystemIDMismatch,
@@ -157,7 +149,7 @@ public struct MemberAtEnd: ReadsConditions {
     guard !streams.contains(where: { $0.fields.integer(.timeline) ?? 0 > timeline }),
       !tracks.leadership.terms.contains(where: { $0.member == member && $0.from > line.at })
     else { return nil }
-    // Promoted there, it wrote on a timeline of its own.
+    // A member that was promoted at that point wrote on a timeline of its own.
     let selected = occurrences.of(.timelineSelected, member: member).first { $0.index > line.index }
     return ForkPoint(timeline: selected?.fields.integer(.timeline) ?? timeline, lsn: lsn)
   }

@@ -33,8 +33,8 @@ extension Conditions {
 
   /// The last line that shows a server unable to write or to take clients, if no later one shows that it can.
   ///
-  /// Its agent's heartbeats do not: the agent only reads, over a connection that it keeps open. But clients that fail try
-  /// again, and each attempt is logged.
+  /// Heartbeats show no recovery, because the agent only reads, over a connection that it keeps open. Clients that fail
+  /// try again, however, and PostgreSQL logs each attempt.
   public func harm(to member: String) -> Occurrence? {
     let written = tracks.clients.writesSucceeded.last?.index ?? -1
     let started = log.occurrences.last(.serverReady, member: member)?.index ?? -1
@@ -58,8 +58,8 @@ extension Conditions {
         line.kind != .faultOther && line.event.level != .panic && end.seconds(since: line.at) > Horizon.trouble
       // A checkpoint waits for no standby.
       let proof = line.kind == .replicationSyncMissing ? started : saved
-      return (!isOver || line == waits.last && tracks.goesOn(waits))
-        && (line.reason == .wraparound || line.index > proof)
+      guard !isOver || (line == waits.last && tracks.goesOn(waits)) else { return false }
+      return line.reason == .wraparound || line.index > proof
     }
   }
 
@@ -70,15 +70,14 @@ extension Conditions {
       || log.occurrences.contains(.serverCheckpoint, .serverReady, .serverReadyReadOnly, member: member, in: later)
   }
 
-  /// The refusals for want of connections that are more than a few sessions' bad luck or one role's own limit.
+  /// The refusals for lack of connections, except those of a few sessions and those due to one role's own limit.
   func lackOfConnections(on member: String? = nil) -> [Occurrence] {
     let lines = log.occurrences.of(.faultConnectionsExhausted, member: member)
     guard log.occurrences.contains(.agentHeartbeat, .clientWriteSucceeded) || !silences.isExcerpt else { return lines }
     return lines.chunked { $1.at <= $0.at + Horizon.trouble || $1.folded != nil }.flatMap { run in
       let span = Window(from: run[run.startIndex].at, to: run.last?.at).widened(bySeconds: Slack.step)
-      if log.occurrences.contains(.clientWriteFailed, .clientConnectFailed, .clientFailed, in: span) {
-        return Array(run)
-      }
+      let clientsFailed = log.occurrences.contains(.clientWriteFailed, .clientConnectFailed, .clientFailed, in: span)
+      if clientsFailed { return Array(run) }
       // Without a client's log, steady refusals of a role are all that shows an application shut out.
       let seconds = span.seconds ?? 0
       let isSteady =
@@ -88,20 +87,15 @@ extension Conditions {
     }
   }
 
-  /// Whether others have missed this member since it last logged anything: a standby that follows it, its primary, or a
-  /// candidate that asked it.
+  /// Whether a standby, the primary or a candidate has lost contact with this member since its last line.
   public func isMissed(_ member: String) -> Bool {
     let own = log.occurrences.last(of: member) { $0.role == .agent || $0.role == .server }?.index ?? -1
     let complaints = log.occurrences.of(.replicationSenderStopped, .candidatePeerUnreachable).after(index: own)
     if complaints.contains(where: { $0.member != member && silences.isAbout($0, member) }) { return true }
+    let kinds: [EventKind] = [.replicationStreaming, .replicationBroken, .replicationConnectFailed]
     return log.directory.members.contains { other in
-      let last = log.occurrences.last(
-        .replicationStreaming,
-        .replicationBroken,
-        .replicationConnectFailed,
-        member: other
-      )
-      return other != member && last.map { $0.kind != .replicationStreaming && $0.index > own } ?? false
+      guard other != member, let last = log.occurrences.last(kinds, member: other) else { return false }
+      return last.kind != .replicationStreaming && last.index > own
     }
   }
 
@@ -112,14 +106,14 @@ extension Conditions {
     // The lock is gone, or its holder gives it up.
     .leaderLost, .leaderReleased, .leaderDemoting, .leaderDemoted, .leaderRenewFailed, .candidateRefused,
     .agentLockOwner, .leaderRenewed, .operatorProceeding, .dcsLeaseLost, .bootstrapWaiting,
-    // It turned to another server of the DCS, as one had failed it.
+    // The agent turned to another server of the DCS after a failure.
     .dcsReconnected,
     // The agent is busy with the server, or starts again.
     .runtimeExited, .runtimeStateChanged, .agentStarted, .agentTaskRunning, .agentServerDown, .agentServerUnresponsive,
     .agentRestart, .agentException, .bootstrapStarted,
     .cloneDataRemoved, .cloneStarted, .cloneFailed, .rewindStarted, .rewindFailed, .rewindImpossible, .rewindDiverged,
     .promotionWaiting, .promotionFailed, .serverStopSlow,
-    // It follows another server.
+    // The server follows another one.
     .replicationStreaming, .replicationConnectFailed, .replicationBroken, .timelineDiverged, .recoveryWaitingForWAL,
     .recoveryPaused,
     // The server is not well.
@@ -131,6 +125,7 @@ extension Conditions {
 
   private static func isDoubtful(_ line: Occurrence) -> Bool {
     switch line.kind {
+    // Patroni's `Lock owner: None; I am pg1` names nobody, or another member.
     case .agentLockOwner: line[.leader] != line.member
     // Sessions end for other reasons every day.
     case .serverEndedSession: [.crash, .immediate, .postmasterExit].contains(line.reason)

@@ -1,6 +1,6 @@
 import Model
 
-/// What `check` takes from the log of a proxy that has no statistics.
+/// The members that a proxy has lost according to its log, for `check` when the proxy has no statistics.
 extension Conditions {
   package func membersLost(byProxy node: String) -> [String] {
     (unresolvedMembers(ofProxy: node) + log.directory.members.filter { isDownForReads($0, in: node) }).distinct
@@ -20,14 +20,10 @@ extension Conditions {
   /// The members whose names did not resolve at the last start of a proxy, and that it has not mentioned since.
   private func unresolvedMembers(ofProxy node: String) -> [String] {
     let lines = log.chronology.events.map(\.event).filter { $0.role == .proxy && log.name(of: $0.source) == node }
-      .sorted {
-        $0.arrival < $1.arrival
-      }
+      .sorted { $0.arrival < $1.arrival }
     return log.directory.members.filter { member in
-      guard
-        let last = lines.lastIndex(where: {
-          isAbout(member, $0) || $0[.host].flatMap(log.directory.canonical) == member
-        }),
+      func isMember(_ name: String?) -> Bool { name.flatMap(log.directory.canonical) == member }
+      guard let last = lines.lastIndex(where: { isMember($0[.server]) || isMember($0[.host]) }),
         lines[last].kind == .faultNameUnresolved
       else { return false }
       let afterStart = lines[last...].drop { $0.kind != .proxyStarting }.drop { $0.kind == .proxyStarting }
@@ -36,7 +32,4 @@ extension Conditions {
     }
   }
 
-  private func isAbout(_ member: String, _ line: Event) -> Bool {
-    line[.server].flatMap(log.directory.canonical) == member
-  }
 }

@@ -10,12 +10,12 @@ extension Conditions {
     ]
     return log.occurrences.contains(signs, member: member, in: window)
       || log.occurrences.of(.rewindImpossible, member: member, in: window).contains(where: \.isRewindRuledOut)
-      || stillMissesLeader(member, in: window)
+      || stillCannotReachLeader(member, in: window)
       || log.occurrences.of(.replicationSlotChanged, member: member, in: window).contains(where: \.isStreamRefused)
   }
 
-  /// Patroni logs "Exception when working with leader" also while the leader only starts, and then asks again.
-  private func stillMissesLeader(_ member: String, in window: Window?) -> Bool {
+  /// Patroni logs `Exception when working with leader` even while the leader is starting, and then tries again.
+  private func stillCannotReachLeader(_ member: String, in window: Window?) -> Bool {
     guard let last = log.occurrences.last(.rewindImpossible, .timelineOfLeader, member: member, in: window) else {
       return false
     }
@@ -44,7 +44,7 @@ extension Conditions {
     if log.directory.isMixed(member), let end = log.occurrences.of(Self.repairs, member: member, in: later).last,
       end.kind == .rewindSucceeded || end.kind == .cloneSucceeded
     {
-      // The lines of its stream have no name.
+      // In a mixed log, PostgreSQL's replication lines name no member, so a heartbeat has to do.
       return tracks.agents[member]?.heartbeats.first { $0.at > end.at && $0.statedRole == .replica }?.at
     }
     guard !showsReplication(of: member, in: later) else { return nil }
@@ -53,18 +53,21 @@ extension Conditions {
     {
       return nil
     }
-    if let beat = tracks.agents[member]?.heartbeats.within(later).first(where: {
-      $0.at > instant && $0.statedRole == .replica
-    }
-    ) {
+    let beats = tracks.agents[member]?.heartbeats.within(later)
+    if let beat = beats?.first(where: { $0.at > instant && $0.statedRole == .replica }) {
       let isUnproven = isDoubted ? !canFollow(member, since: instant) : mayHaveDiverged(member, since: instant)
       return isUnproven ? nil : beat.at
     }
-    // Without its own log, the proxy's check of replicas tells as much as the agent, which answers it.
+    // Without the member's log, the proxy's replica check is as good as a heartbeat, because the agent answers it.
     return log.isHeard(member) ? nil : tracks.proxies.firstUp(asReplica: member, in: later)?.at
   }
 
-  /// Whether only Patroni's word shows that a former primary is a standby now.
+  /// Whether heartbeats do not prove that a lost member is back.
+  public func needsProof(_ member: String, since loss: Instant) -> Bool {
+    showsReplication(of: member, in: Window(from: loss, to: nil)) || mayHaveDiverged(member, since: loss)
+  }
+
+  /// Whether only Patroni's heartbeats show that a former primary is a standby now.
   public func followsWithoutProof(_ member: String) -> Bool {
     guard let term = tracks.leadership.terms.last, term.member != member, mayHaveDiverged(member, since: term.from),
       tracks.agents[member]?.heartbeats.last?.statedRole == .replica
@@ -75,8 +78,7 @@ extension Conditions {
 
   /// Whether a primary that was lost may have WAL that the new one lacks, so that it cannot replicate.
   ///
-  /// Patroni calls it a standby all the same. It notices only if it compares the timelines, which it does if it may
-  /// repair the data.
+  /// Patroni reports such a member as a standby anyway. It compares the timelines only if it may repair the data.
   func mayHaveDiverged(_ member: String, since loss: Instant) -> Bool {
     let next = tracks.leadership.terms.partitioningIndex { $0.from >= loss }
     guard let term = tracks.leadership.terms[..<next].last(where: { $0.member == member }), !term.isHandedOver else {
@@ -96,21 +98,13 @@ extension Conditions {
     let latest = log.occurrences.last(.timelineLocal, member: member, in: later)?.integer(.timeline)
     if let own, let latest, latest > own { return true }
     let leaders = log.occurrences.first(.timelineOfLeader, member: member, in: later)?.integer(.timeline)
-    // Two members that were promoted from the same timeline gave the new one the same number.
-    return own.map { own in leaders.map { own < $0 } ?? true } ?? (leaders != nil)
+    guard let own, let leaders else { return own != nil || leaders != nil }
+    // Equal numbers prove nothing: two members that are promoted from one timeline choose the same new number.
+    return own < leaders
   }
 }
 
 extension LeaderTerm {
   /// Whether the leader waited for a standby to have all of its WAL before it gave up the lock.
-  fileprivate var isHandedOver: Bool {
-    ended.map { $0.kind == .leaderReleased || $0.reason == .request } ?? false
-  }
-}
-
-extension Conditions {
-  /// Whether heartbeats do not prove that a lost member is back.
-  public func needsProof(_ member: String, since loss: Instant) -> Bool {
-    showsReplication(of: member, in: Window(from: loss, to: nil)) || mayHaveDiverged(member, since: loss)
-  }
+  fileprivate var isHandedOver: Bool { ended.map { $0.kind == .leaderReleased || $0.reason == .request } ?? false }
 }

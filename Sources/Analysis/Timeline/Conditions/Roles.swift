@@ -2,15 +2,13 @@ import Algorithms
 public import Model
 
 extension Conditions {
-  /// Whether a member that reached the others or the DCS tells of the time after an instant: one that is cut off does not
-  /// know who leads.
+  /// Whether a member has read the leader lock after an instant; a member that is cut off does not know who leads.
   public func isLeaderRead(after instant: Instant) -> Bool {
     let signs: [EventKind] = [.agentLockOwner, .agentHeartbeat, .leaderAcquired, .leaderRenewed, .candidateRefused]
     return log.occurrences.contains(signs, member: nil, in: Window(from: instant + Slack.stamp, to: nil))
   }
 
-  /// What members say at the end of the log that cannot be true of one cluster: two of them lead, or one follows another
-  /// leader.
+  /// A contradiction between the members' last lines: two members lead, or one follows another leader.
   public var disagreement: String? {
     guard let leader = Unnamed.name(tracks.leadership.terms.last?.member) else { return nil }
     func lastBeat(of member: String) -> Occurrence? {
@@ -31,10 +29,9 @@ extension Conditions {
     let others = log.directory.members.filter { $0 != leader && !tracks.leadership.outsiders.contains($0) }
     return others.lazy.compactMap { member -> String? in
       let role = self.log.occurrences.last(.timelineSelected, .replicationStreaming, .serverStarting, member: member)
-      if self.tracks.servers[member]?.spans.last.map({ $0.state == .primary && $0.began?.kind == .serverReady })
-        ?? false
-        || role?.kind == .timelineSelected
-      {
+      let span = self.tracks.servers[member]?.spans.last
+      let startedAsPrimary = span?.state == .primary && span?.began?.kind == .serverReady
+      if startedAsPrimary || role?.kind == .timelineSelected {
         return "\(member) was promoted, too, while \(leader) is the leader"
       }
       guard let beat = lastBeat(of: member), beat.at >= self.tracks.leadership.terms.last?.from ?? beat.at else {
@@ -50,7 +47,7 @@ extension Conditions {
     }.first ?? restoredPrimary
   }
 
-  /// The members that call themselves the leader in their last rounds, each before and after one of another's.
+  /// The members whose last heartbeats as leader alternate, so that they claim the lead at the same time.
   package var rivalLeaders: [String] {
     let lately = Window(from: log.lastAt - tracks.timing.ttl, to: nil)
     let turns = log.occurrences.of(.agentHeartbeat, in: lately).filter { $0.statedRole == .leader }.compactMap(\.member)
@@ -90,14 +87,11 @@ extension Conditions {
     return Set(signs) == [true]
   }
 
-  /// Whether the leader of a standby cluster is replicating at the end of the log; clients cannot write there by
-  /// design.
+  /// Whether the leader of a standby cluster, which accepts no writes by design, replicates at the end of the log.
   public var isStandbyClusterAtWork: Bool {
     guard let term = tracks.leadership.terms.last, term.isStandbyLeader, term.ended == nil,
       tracks.agents[term.member]?.heartbeats.last?.statedRole == .standbyLeader
-    else {
-      return false
-    }
+    else { return false }
     let kinds: [EventKind] = [
       .replicationStreaming, .replicationConnectFailed, .replicationWALMissing, .replicationSlotChanged,
     ]
@@ -119,9 +113,8 @@ extension Conditions {
 
   /// The line in which the last leader promotes its server although it had the lock already, in the given role.
   package func promotion(after role: StatedRole) -> Occurrence? {
-    guard let term = tracks.leadership.terms.last, let lock = term.began, lock.reason == .held,
-      !term.isStandbyLeader
-    else { return nil }
+    guard let term = tracks.leadership.terms.last, !term.isStandbyLeader else { return nil }
+    guard let lock = term.began, lock.reason == .held else { return nil }
     return tracks.agents[term.member]?.role(before: lock) == role ? lock : nil
   }
 }

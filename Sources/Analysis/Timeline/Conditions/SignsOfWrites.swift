@@ -2,7 +2,7 @@ import Model
 
 /// What shows that writes work at the end of a log without an open outage.
 ///
-/// A held lock, a server that is UP or a lack of complaints show nothing.
+/// A held lock, a server that is UP in the proxy, or a lack of errors proves nothing.
 extension Conditions {
   /// A client's write, or else a primary at work, if no client is overdue and the way to it is open.
   var signOfWrites: StateSpan<Writes>? {
@@ -23,25 +23,27 @@ extension Conditions {
   /// Whether a proxy has no server for writes.
   var isWithoutRoute: Bool { tracks.proxies.withoutServer.last.map { $0.window.to == nil } ?? false }
 
-  /// Writes on the old primary prove nothing about the new one, nor does a client that has fallen silent.
+  /// A recent write of a client that still logs; a write on the old primary proves nothing about the new one.
   private var writingClient: StateSpan<Writes>? {
     let term = tracks.leadership.terms.last
     let moved = term.flatMap { $0.beginning == .found ? nil : $0.from }
-    let good = tracks.clients.writesSucceeded.last { tracks.clients.outsiders.clients[$0.source]?.isPresumed != true }
+    let success = tracks.clients.writesSucceeded.last {
+      tracks.clients.outsiders.clients[$0.source]?.isPresumed != true
+    }
     let killed = term.flatMap { lastingKill(of: $0.member) }?.at
-    guard let good, isRecent(good), tracks.clients.areThere(in: Window(from: log.lastAt, to: log.lastAt)),
-      tracks.coverage.silence(after: good) <= tracks.clients.longestPause,
-      [term?.ended?.at, moved, killed].compactMap(\.self).allSatisfy({ good.at > $0 })
+    guard let success, isRecent(success), tracks.clients.areThere(in: Window(from: log.lastAt, to: log.lastAt)),
+      tracks.coverage.silence(after: success) <= tracks.clients.longestPause,
+      [term?.ended?.at, moved, killed].compactMap(\.self).allSatisfy({ success.at > $0 })
     else { return nil }
-    return StateSpan(.work, .shown, since: good)
+    return StateSpan(.work, .shown, since: success)
   }
 
   /// Whether the member's own lines show a primary near the end of the log, without an open problem with the DCS.
   private func isPrimaryAtWork(_ member: String) -> Bool {
-    isAtWork(member, as: .primary) && !commitsWait(on: member) && !tracks.leadership.outsiders.contains(member)
-      && tracks.agents[member]?.heartbeats.last?.statedRole != .replica && doubt(about: member) == nil
-      && !isMissed(member)
-      && abandonedWait?.member != member
+    guard isAtWork(member, as: .primary), !commitsWait(on: member), !tracks.leadership.outsiders.contains(member),
+      tracks.agents[member]?.heartbeats.last?.statedRole != .replica
+    else { return false }
+    return doubt(about: member) == nil && !isMissed(member) && abandonedWait?.member != member
   }
 
   func isAtWork(_ member: String, as state: ServerState) -> Bool {
@@ -72,9 +74,8 @@ extension Conditions {
     }
     // A primary may step down without a line in its standby's log, so the lock must still be known as its own.
     guard tracks.lock.shown.last?.latest.map(isRecent) ?? true else { return nil }
-    let streams = log.directory.members.filter { $0 != term.member }.compactMap { tracks.replication[$0] }.filter(
-      \.isStreamingAtEnd
-    )
-    return streams.compactMap(\.track.spans.last).first { $0.from >= since }?.meaning(.work, .presumed(.others))
+    let standbys = log.directory.members.filter { $0 != term.member }.compactMap { tracks.replication[$0] }
+    let streams = standbys.filter(\.isStreamingAtEnd).compactMap(\.track.spans.last)
+    return streams.first { $0.from >= since }?.meaning(.work, .presumed(.others))
   }
 }

@@ -1,20 +1,19 @@
 import Algorithms
 import Model
 
-/// Finds the writers of pasted lines that only a standby logs, which their place would give to the leader or to nobody.
+/// Attributes pasted lines that only a standby logs, which their position would assign to the leader or to no member.
 struct StandbyLines {
   private let events: [TimedEvent]
   private(set) var members: [String?]
 
-  /// `members` has the member of each event by its place.
+  /// `members` holds the member of each event, at the event's index.
   init(_ events: [TimedEvent], members: [String?], directory: MemberDirectory) {
     (self.events, self.members) = (events, members)
     let pasted = events.indices.filter { events[$0].event.cannotFollow }
     guard !pasted.isEmpty, let lead = events.indices.last(where: leads), let leader = members[lead] else { return }
     let takeover = events.lastIndex { $0.event.kind == .leaderAcquired || $0.event.kind == .promotionRequested }
-    let since =
-      events.indices.last { leads($0) && members[$0] != leader || $0 == takeover } ?? events.indices.first(where: leads)
-      ?? 0
+    let lastChange = events.indices.last { (leads($0) && members[$0] != leader) || $0 == takeover }
+    let since = lastChange ?? events.indices.first(where: leads) ?? 0
     let stragglers = stragglers(behind: leader, since: since, directory)
     let own = events.indices.dropFirst(since).filter { members[$0] == leader }
     let timeline = own.last { events[$0].event.kind == .timelineSelected }.flatMap { events[$0].event[.timeline] }
@@ -22,10 +21,9 @@ struct StandbyLines {
     let restart = own.first { Self.restarts.contains(events[$0].event.kind) } ?? .max
     for index in pasted where index > since {
       let line = events[index].event
-      let isMisplaced = directory.isWriterGuessed(of: line) || timeline != nil && line[.timeline] == timeline
-      if isMisplaced, members[index] == nil || members[index] == leader && index < restart {
-        self.members[index] = stragglers.writer(ofLineAt: index)
-      }
+      let isMisplaced = directory.isWriterGuessed(of: line) || (timeline != nil && line[.timeline] == timeline)
+      let lacksStandby = members[index] == nil || (members[index] == leader && index < restart)
+      if isMisplaced, lacksStandby { self.members[index] = stragglers.writer(ofLineAt: index) }
     }
   }
 
@@ -76,19 +74,18 @@ extension Event {
 }
 
 extension Conditions {
-  /// Whether the last word on replication is that a standby cannot follow, and no line tells which member that is.
+  /// Whether the last line about replication says that a standby cannot follow, and no line names that standby.
   package var hasNamelessStraggler: Bool {
     let kinds: [EventKind] = [
       .timelineDiverged, .replicationWALMissing, .replicationAhead, .replicationStreaming, .recoveryRestored,
-      .rewindStarted,
-      .rewindSucceeded, .cloneStarted, .cloneSucceeded,
+      .rewindStarted, .rewindSucceeded, .cloneStarted, .cloneSucceeded,
     ]
     let lines = log.occurrences.of(kinds, in: Window(from: log.lastAt - Horizon.lately, to: nil))
     guard let last = lines.last, !silences.mayHaveEndedUnseen(since: last.at), !isRepaired(after: last) else {
       return false
     }
     guard last.isSaidByUpstream else { return last.member == nil && last.event.cannotFollow }
-    // The user of a lost logical slot misses WAL in the same words.
+    // PostgreSQL logs the same error for the consumer of a lost logical slot.
     if tracks.has(.lostLogicalSlot) { return false }
     // A backup fails once for removed WAL, and a standby keeps trying.
     if last.kind == .replicationWALMissing, lines.count(where: { $0.segment == last.segment }) < 2 { return false }

@@ -19,17 +19,17 @@ extension Conditions {
       open.contains { $0.window.from.seconds(since: line.at) < tracks.timing.ttl } ? StoreRefusal(line) : nil
     }
     let cutOff = open.map(\.member).filter { member in
-      // A store that answers questions may still refuse to be written.
+      // A DCS that answers reads may still refuse writes.
       guard refusal == nil else { return true }
       let failure = log.occurrences.last(.dcsUnreachable, .leaderRenewFailed, member: member)
       if let failure, mayHaveReachedStoreUnseen(member, since: failure.at) { return false }
       let answer = log.occurrences.last(.agentLockOwner, member: member)
-      return answer?.index ?? -1 <= failure?.index ?? -1
+      return (answer?.index ?? -1) <= (failure?.index ?? -1)
     }
     return (refusal, cutOff, failures.contains { $0.kind == .dcsUnreachable && !$0.isAnswerOfStore })
   }
 
-  /// Patroni logs an error in each round without the DCS, so where heartbeats are left out, a recovery is only silence.
+  /// Whether Patroni's `Error communicating with DCS` has stopped, the only sign of recovery without heartbeats.
   private func mayHaveReachedStoreUnseen(_ member: String, since failure: Instant) -> Bool {
     tracks.coverage.routine.withoutRounds.contains(member) && log.lastAt > failure + tracks.timing.slowRound
   }

@@ -16,14 +16,12 @@ extension Conditions {
 
   /// Whether the lock passed to another member in a pause of its readings, and no line tells when.
   package func hasLockMovedUnseen(during window: Window) -> Bool {
-    let readings = tracks.lock.shown.upTo(window.to ?? log.lastAt)
-    guard let before = readings.last, let after = tracks.lock.shown.after(before.from).first, let line = after.began
-    else {
-      return false
-    }
+    guard let before = tracks.lock.shown.upTo(window.to ?? log.lastAt).last,
+      let after = tracks.lock.shown.after(before.from).first, let line = after.began
+    else { return false }
     let isOtherHolder = before.state != .free && after.state != .free && before.state != after.state
     let isDated = line.kind == .leaderAcquired && line.reason == .lock
-    return isOtherHolder && !isDated && before.to ?? before.from < window.to ?? log.lastAt
+    return isOtherHolder && !isDated && (before.to ?? before.from) < (window.to ?? log.lastAt)
   }
 
   /// Whether a member still held the lock when it would have expired without the DCS.

@@ -11,7 +11,5 @@ extension Conditions {
   /// Only for the list of events.
   @_spi(Story) public var undatedEvents: [Occurrence] { log.undated.lines }
 
-  func undatedEvidence(_ line: Event) -> Evidence {
-    log.evidence(line, at: nil)
-  }
+  func undatedEvidence(_ line: Event) -> Evidence { log.evidence(line, at: nil) }
 }

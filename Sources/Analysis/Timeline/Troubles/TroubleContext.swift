@@ -145,7 +145,8 @@ package struct TroubleContext: Sendable, ReadsConditions {
       return log.occurrences.contains(.serverReady, member: line.member, in: Window(from: line.at, to: nil))
     }
     let needsRepair = line.kind == .timelineDiverged || line.kind == .replicationWALMissing
-    if needsRepair, !line.isSaidByUpstream, let member = line.member, conditions.isListedAsWell(member, after: line) {
+    if needsRepair, !line.isSaidByUpstream, let member = line.member, conditions.isListedAsHealthy(member, after: line)
+    {
       return true
     }
     if line.kind == .replicationAhead || line.kind == .replicationWALMissing {
