@@ -3,9 +3,7 @@ import Model
 extension BreakFinder {
   /// The links that the last lines show broken, although no disturbance has begun that break.
   func standingBreaks(besides found: [LinkBreak], after disturbances: [Disturbance]) -> [LinkBreak] {
-    guard conditions.signOfWrites?.basis != .shown, !conditions.isStandbyCluster(at: log.lastAt) else {
-      return []
-    }
+    guard conditions.signOfWrites?.basis != .shown, !conditions.isStandbyCluster(at: log.lastAt) else { return [] }
     let open = Set(found.filter { $0.window.to == nil }.map(\.link))
     // By itself, a leader's last line may be one of a start, or of a handover that another log would show.
     let loss = disturbances.contains { $0.isTrigger && !$0.isReplicas } ? endOfLeader : nil
@@ -30,7 +28,7 @@ extension BreakFinder {
     return own.max { $0.at < $1.at }
   }
 
-  /// Nil while another backend that may be for writes serves its sessions.
+  /// The first session that the proxy refused; nil while another backend that may be for writes serves sessions.
   private var firstRefusedSession: Occurrence? {
     guard let first = conditions.sessionsRefusedByProxy?.first else { return nil }
     let isServed = log.occurrences.of(.proxySessionEnded, in: Window(from: first.at, to: nil)).contains {

@@ -1,7 +1,7 @@
 import Model
 
 extension BreakFinder {
-  /// From the end of a primary's work until any member is one, and from then until the proxy uses that one.
+  /// The break from the end of a primary's work to the next primary, and the wait until the proxy routes to that one.
   func lossOfPrimary(in disturbance: Disturbance) -> [LinkBreak] {
     guard var loss = disturbance.change.map({ loss(in: $0, until: disturbance.window.to) }) ?? interruption(disturbance)
     else { return [] }
@@ -22,9 +22,7 @@ extension BreakFinder {
 
   /// The first member that becomes a primary, or takes the lock as one that had never stopped.
   func nextPrimary(after instant: Instant, besides other: String? = nil) -> (member: String, at: Instant)? {
-    let members = log.directory.members.filter {
-      $0 != other && !tracks.leadership.outsiders.contains($0)
-    }
+    let members = log.directory.members.filter { $0 != other && !tracks.leadership.outsiders.contains($0) }
     let promoted = members.compactMap { member in
       tracks.servers[member]?.writableSpans.first(after: instant).map { (member: member, at: $0.from) }
     }
@@ -39,12 +37,8 @@ extension BreakFinder {
     var window = disturbance.window
     guard disturbance.isFreeLock else {
       let found = disturbance.evidence.first
-      return end(
-        of: disturbance.member,
-        in: window,
-        by: found,
-        certainAt: min(found?.at ?? window.from, window.to ?? log.lastAt)
-      )
+      let certainAt = min(found?.at ?? window.from, window.to ?? log.lastAt)
+      return serverBreak(of: disturbance.member, in: window, by: found, certainAt: certainAt)
     }
     // A primary goes on without the lock while its agent stands still, or the cluster is paused.
     let end = window.to ?? log.lastAt
@@ -74,8 +68,8 @@ extension BreakFinder {
       tracks.isLogging(change.newPrimary, around: change.acquiredAt)
         || tracks.proxies.firstUp(of: change.newPrimary, in: around) != nil
     else { return nil }
-    let window = Window(from: change.faultAt, to: back)
-    var loss = end(of: change.oldPrimary, in: window, by: change.faultEvidence.first, certainAt: change.acquiredAt)
+    let (window, sign) = (Window(from: change.faultAt, to: back), change.faultEvidence.first)
+    var loss = serverBreak(of: change.oldPrimary, in: window, by: sign, certainAt: change.acquiredAt)
     // The outage lies between none and the length of the silence.
     if silence?.extent == .unknown, !change.endedStream {
       loss.basis = .presumed(.silence)
@@ -98,39 +92,34 @@ extension BreakFinder {
     return claimsLock || tracks.agents[old]?.track.shown(at: change.acquiredAt) == .running
   }
 
-  /// A server's trouble from its own line about the end of its work; else from the first sign that it did not outlive.
-  private func end(of member: String?, in trouble: Window, by sign: Occurrence?, certainAt: Instant) -> LinkBreak {
+  /// The break of a server, dated by the server's own line about its stop, or else by the first sign of its loss.
+  private func serverBreak(of member: String?, in trouble: Window, by sign: Occurrence?, certainAt: Instant)
+    -> LinkBreak
+  {
     var loss = LinkBreak(link: .server, window: trouble, basis: .presumed(.others), by: sign)
     if let sign, !sign.hasOwnTime, sign.at == trouble.from {
       loss.doubt = min(sign.latest, certainAt).seconds(since: sign.at)
     }
-    guard let member, let server = tracks.servers[member], let agent = tracks.agents[member] else {
-      return loss
-    }
+    guard let member, let server = tracks.servers[member], let agent = tracks.agents[member] else { return loss }
     let work = server.writableSpans.last(upTo: max(trouble.from, certainAt) - Slack.tick)
     let alive = Window(from: trouble.from, to: min(certainAt, work?.to ?? certainAt))
     if let stop = ownStop(of: member, after: work, from: trouble.from, certainAt: certainAt) {
       let isWatched = server.hasServerLog && log.directory.members.allSatisfy(log.isHeard)
-      loss = LinkBreak(
-        link: .server,
-        window: Window(from: stop.from, to: trouble.to),
-        basis: isWatched ? .shown : .presumed(.links),
-        by: stop.began
-      )
+      let window = Window(from: stop.from, to: trouble.to)
+      loss = LinkBreak(link: .server, window: window, basis: isWatched ? .shown : .presumed(.links), by: stop.began)
     } else if log.occurrences.first(.dcsUnreachable, member: member, in: alive)?.at == trouble.from,
-      let life = log.occurrences.last(.dcsUnreachable, .dcsFailsafe, .leaderKept, member: member, in: alive)
+      let lastSign = log.occurrences.last(.dcsUnreachable, .dcsFailsafe, .leaderKept, member: member, in: alive)
     {
-      let step = log.occurrences.first(.leaderDemoting, .leaderDemoted, member: member, in: alive)
-      loss.by = step ?? life
-      loss.window.from = (step ?? life).at
-      loss.doubt = step == nil ? agent.pace.round : 0
+      let demotion = log.occurrences.first(.leaderDemoting, .leaderDemoted, member: member, in: alive)
+      loss.by = demotion ?? lastSign
+      loss.window.from = (demotion ?? lastSign).at
+      loss.doubt = demotion == nil ? agent.pace.round : 0
     } else if tracks.lastCommit(of: member, replacedAt: certainAt)?.at == trouble.from,
       let beat = agent.lastRound(in: .upTo(trouble.from))
     {
-      // It may have been idle until its next round was due.
-      (loss.basis, loss.doubt) = (
-        .presumed(.silence), max(0, (beat.at + agent.pace.round).seconds(since: trouble.from))
-      )
+      // The primary may have been idle until its next round was due.
+      loss.basis = .presumed(.silence)
+      loss.doubt = max(0, (beat.at + agent.pace.round).seconds(since: trouble.from))
     } else if isLastRound(of: member, at: trouble.from) {
       let isWatched = agent.track.shown.last(upTo: trouble.from)?.window.contains(certainAt) == true
       loss.basis = .presumed(.silence)
@@ -144,9 +133,7 @@ extension BreakFinder {
     }
     // While the only member with a log was away, another one may have taken over as soon as the lock expired.
     let expiry = loss.window.from + tracks.timing.ttl
-    if log.directory.members.filter(log.isHeard) == [member],
-      agent.silence(reaching: expiry)?.to != nil
-    {
+    if log.directory.members.filter(log.isHeard) == [member], agent.silence(reaching: expiry)?.to != nil {
       loss.basis = .presumed(.silence)
       loss.doubt += max(0, (trouble.to ?? log.lastAt).seconds(since: expiry))
     }
@@ -159,9 +146,8 @@ extension BreakFinder {
   {
     guard let end = work?.to, end >= tracks.leadership.terms.last(upTo: trouble)?.from ?? end,
       nextPrimary(after: end)?.at ?? trouble >= trouble,
-      let next = tracks.servers[member]?.spans.within(Window(from: end, to: end)).first(where: {
-        !$0.state.isWritable
-      })
+      let spans = tracks.servers[member]?.spans.within(Window(from: end, to: end)),
+      let next = spans.first(where: { !$0.state.isWritable })
     else { return nil }
     guard end <= certainAt else {
       let wasRunning = next.state == .stopping || next.began?.kind == .leaderDemoted
@@ -175,8 +161,8 @@ extension BreakFinder {
   /// Whether a loss is dated by the primary's last heartbeat, or by the last renewal of its lock.
   private func isLastRound(of member: String, at loss: Instant) -> Bool {
     guard let beat = tracks.agents[member]?.lastRound(in: .upTo(loss)) else { return false }
-    return beat.at == loss
-      || log.lastSign(of: member, upTo: loss)?.at != loss
-        && tracks.lastRenewal(by: member, upTo: loss + tracks.timing.ttl) == loss
+    if beat.at == loss { return true }
+    return log.lastSign(of: member, upTo: loss)?.at != loss
+      && tracks.lastRenewal(by: member, upTo: loss + tracks.timing.ttl) == loss
   }
 }

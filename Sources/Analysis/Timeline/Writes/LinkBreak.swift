@@ -1,7 +1,7 @@
 import Algorithms
 package import Model
 
-/// A time in which one link let no write pass.
+/// A time in which one link on the path of a write, such as the proxy or the primary, let no write pass.
 package struct LinkBreak: Hashable, Sendable {
   package var link: Link
   package var window: Window
@@ -58,7 +58,7 @@ struct BreakFinder: ReadsConditions {
     }
   }
 
-  /// Whether another pooler ran on, and no client is seen to miss the one that stopped.
+  /// Whether another pooler kept running, and no client's write failed while one pooler was stopped.
   private func hasOtherPooler(during stop: Disturbance) -> Bool {
     let stopped = tracks.poolers.downs.filter { $0.window.overlaps(stop.window) }.map(\.by.source)
     let inside = stop.window.widened(bySeconds: -Slack.report)
@@ -100,17 +100,12 @@ struct BreakFinder: ReadsConditions {
     }
   }
 
-  /// The last refusal is not the end of it, but the last proof.
+  /// The break in which a server refuses writes; the time after the last refusal is in doubt.
   private func refusals(in disturbance: Disturbance) -> LinkBreak {
-    let last = tracks.goesOn(disturbance.evidence) ? nil : disturbance.evidence.last
+    let (window, lines) = (disturbance.window, disturbance.evidence)
+    let last = tracks.goesOn(lines) ? nil : lines.last
     let doubt = last.map { log.lastAt.seconds(since: $0.at) } ?? 0
-    return LinkBreak(
-      link: .server,
-      window: disturbance.window,
-      basis: .presumed(.lastLine),
-      by: disturbance.evidence.first,
-      doubt: doubt
-    )
+    return LinkBreak(link: .server, window: window, basis: .presumed(.lastLine), by: lines.first, doubt: doubt)
   }
 
   /// Without a line about its end, a program may have run until just before its next start.
@@ -138,9 +133,11 @@ struct BreakFinder: ReadsConditions {
   private func failedLogins(in disturbance: Disturbance) -> [LinkBreak] {
     let connections = tracks.poolers.serverConnected
     let refusals = disturbance.evidence.filter { ![.waitTimeout, .tooMany].contains($0.reason) }
-    let runs = refusals.chunked {
-      $1.at < $0.at + Horizon.delay
-        || !tracks.coverage.routine.isSearchResult && connections.first(after: $0.at)?.at ?? $1.at >= $1.at
+    let runs = refusals.chunked { earlier, later in
+      if later.at < earlier.at + Horizon.delay { return true }
+      // The results of a search may lack the connections between two refusals.
+      if tracks.coverage.routine.isSearchResult { return false }
+      return (connections.first(after: earlier.at)?.at ?? later.at) >= later.at
     }
     return runs.compactMap { run in
       guard let first = run.first, let last = run.last else { return nil }

@@ -4,14 +4,14 @@ import Model
 package struct OpenOutages: Sendable, ReadsConditions {
   let conditions: Conditions
 
-  /// Writes fail while a witness confirms the outage, or would have logged its end; nil for an outage that has ended.
+  /// The state of writes during an outage without an end; outdated unless a log confirms it or would show its end.
   func state(during outage: WriteOutage) -> StateSpan<Writes>? {
     guard outage.window.to == nil else { return nil }
     let line =
       outage.client.flatMap { $0.failures.last ?? $0.lastGood } ?? outage.breaks.first?.by ?? outage.errors.last
     let from = outage.client == nil ? outage.at : line?.at ?? outage.at
     let outdated = StateSpan(state: Writes.fail, from: from, began: line, basis: .presumed(.outdated))
-    guard !hasOnlyTrouble else { return outdated }
+    guard !hasOnlyWarningsAndErrors else { return outdated }
     if let failure = lastingFailure(in: outage) { return StateSpan(.fail, .shown, since: failure) }
     if let part = outage.breaks.last(where: isConfirmed) {
       return StateSpan(state: .fail, from: max(outage.at, part.window.from), began: part.by, basis: .presumed(.links))
@@ -51,8 +51,8 @@ package struct OpenOutages: Sendable, ReadsConditions {
     let lastSign = max(part.window.from, server.flatMap { $0.isBoot ? nil : $0.at } ?? part.window.from)
     let worksSince = conditions.signOfWrites.map { $0.from >= lastSign } ?? false
     if worksSince || mayBePromoted(after: part.window.from) { return false }
-    return conditions.listing?.outage != nil
-      || !silences.mayHaveEndedUnseen(since: lastSign) && wouldShowTakeover(after: lastSign)
+    if conditions.listing?.outage != nil { return true }
+    return !silences.mayHaveEndedUnseen(since: lastSign) && wouldShowTakeover(after: lastSign)
   }
 
   /// Whether a successor has the lock, and the end of its promotion may be in lines that are missing here.
@@ -72,13 +72,15 @@ package struct OpenOutages: Sendable, ReadsConditions {
     {
       return false
     }
-    return log.lastAt < loss + tracks.timing.ttl || tracks.agents.values.count { !$0.signs.isEmpty } != 1
-      || !tracks.store.storeSources.isEmpty
-      || !tracks.proxies.withoutServer.isEmpty || conditions.isLeaderRead(after: loss)
+    if log.lastAt < loss + tracks.timing.ttl || tracks.agents.values.count(where: { !$0.signs.isEmpty }) != 1 {
+      return true
+    }
+    let hasOtherWitness = !tracks.store.storeSources.isEmpty || !tracks.proxies.withoutServer.isEmpty
+    return hasOtherWitness || conditions.isLeaderRead(after: loss)
   }
 
   /// Whether somebody has searched the log for errors, so that it shows no recovery.
-  private var hasOnlyTrouble: Bool {
+  private var hasOnlyWarningsAndErrors: Bool {
     let levels = log.occurrences.all.lazy.map(\.event.level)
     return levels.allSatisfy { $0 ?? .warning >= .warning } && levels.filter { $0 != nil }.prefix(5).count == 5
   }

@@ -45,21 +45,18 @@ package struct WriteOutage: Hashable, Sendable, Timed {
 
   /// Up to when the source that has shown a break would have shown its end.
   private func lastSign(of part: LinkBreak, in openOutages: OpenOutages) -> Instant {
-    guard let line = part.by else { return openOutages.log.lastAt }
-    if openOutages.tracks.coverage.routine.isSearchResult { return line.at }
-    if part.link == .server, openOutages.mayBePromoted(after: part.window.from),
-      let term = openOutages.tracks.leadership.terms.last
+    let (log, tracks) = (openOutages.log, openOutages.tracks)
+    guard let line = part.by else { return log.lastAt }
+    if tracks.coverage.routine.isSearchResult { return line.at }
+    if part.link == .server, openOutages.mayBePromoted(after: part.window.from), let term = tracks.leadership.terms.last
     {
       return term.from
     }
     // A client that has fallen silent may wait, or its lines and those of the link may have been cut off together.
-    let hasStopped = line.member.flatMap { openOutages.tracks.agents[$0]?.track.last } == .stopped
-    if client != nil, !hasStopped, let heard = openOutages.tracks.coverage.times(of: line.source).last,
-      openOutages.log.lastAt > heard + openOutages.tracks.timing.ttl
-    {
-      return heard
-    }
-    return openOutages.log.directory.members.compactMap(openOutages.silences.earlyEnd).min() ?? openOutages.log.lastAt
+    let hasStopped = line.member.flatMap { tracks.agents[$0]?.track.last } == .stopped
+    let heard = client != nil && !hasStopped ? tracks.coverage.times(of: line.source).last : nil
+    if let heard, log.lastAt > heard + tracks.timing.ttl { return heard }
+    return log.directory.members.compactMap(openOutages.silences.earlyEnd).min() ?? log.lastAt
   }
 
   private func beganUnseen(in openOutages: OpenOutages) -> Bool {

@@ -1,7 +1,7 @@
 import Algorithms
 package import Model
 
-/// When writes failed: as the clients show it where they log, and as the links do elsewhere.
+/// The times in which writes failed, from the clients' logs where there are any, and from broken links elsewhere.
 package struct WritesTrack: Sendable, ReadsConditions {
   /// In time order, and without overlap.
   package private(set) var outages: [WriteOutage] = []
@@ -39,7 +39,7 @@ package struct WritesTrack: Sendable, ReadsConditions {
     }
     outages = (outages + unseen).sorted { $0.at < $1.at }
     completeByLinks()
-    if !openOutages.tracks.clients.outsiders.clients.isEmpty { addLooseFailures() }
+    if !openOutages.tracks.clients.outsiders.clients.isEmpty { addErrorsOfUnparsedClients() }
     settleClientWithoutEnd()
     if outages.last.map({ $0.window.to != nil }) ?? true { unexplained += openOutages.tracks.failuresOfSingleWriters }
     last = outages.last.flatMap(openOutages.state(during:)) ?? openOutages.conditions.signOfWrites
@@ -61,27 +61,23 @@ package struct WritesTrack: Sendable, ReadsConditions {
     if disturbance.kind == .client || disturbance.isReplicas { return disturbance.window.to }
     let reach = Window(from: disturbance.start - Slack.client, to: disturbance.window.to.map { $0 + Slack.report })
     let isCutOff = disturbance.kind == .leaderWithoutStore
-    let over =
-      disturbance.window.to
-      ?? (isCutOff
-        ? BreakFinder(conditions: openOutages.conditions).nextPrimary(
-          after: disturbance.start,
-          besides: disturbance.member
-        )?.at
-        : nil)
+    var end = disturbance.window.to
+    if end == nil, isCutOff {
+      end = BreakFinder(conditions: conditions).nextPrimary(after: disturbance.start, besides: disturbance.member)?.at
+    }
     let seen = outages(overlapping: reach).lastIndex { $0.client?.isCertain == true }
     if let index = [seen, lastOutage[disturbance.number]].compactMap(\.self).max() {
       let client = outages[index].client.flatMap { $0.isByShape && $0.heardUntil != nil ? nil : $0 }
-      return client?.firstGood?.at ?? outages[index].window.to.map { max($0, over ?? $0) }
+      return client?.firstGood?.at ?? outages[index].window.to.map { max($0, end ?? $0) }
     }
     // Writes work in failsafe mode, so they do not show that the DCS is back.
-    if isCutOff, disturbance.evidence.last?.isFailsafe == true { return over }
-    // Trouble that goes on spares some clients.
+    if isCutOff, disturbance.evidence.last?.isFailsafe == true { return end }
+    // A write proves a recovery only after the last line of the trouble, which may spare some clients.
     let last = max(disturbance.evidence.last?.at ?? disturbance.start, disturbance.start)
-    return over ?? tracks.clients.writesSucceeded.after(last).first { $0.earliest > last }?.at
+    return end ?? tracks.clients.writesSucceeded.after(last).first { $0.earliest > last }?.at
   }
 
-  /// What the clients' lines leave of a break: nothing if they show its outage, or that writes worked.
+  /// The part of a break that no client's log covers; nil if clients show the outage, or show that writes worked.
   private func unseenPart(of whole: LinkBreak, besides seen: ArraySlice<WriteOutage>) -> LinkBreak? {
     let clients = tracks.clients
     var part = whole
@@ -134,20 +130,19 @@ package struct WritesTrack: Sendable, ReadsConditions {
   }
 
   /// Gives the errors of clients without a parser to the outages that account for them.
-  private mutating func addLooseFailures() {
+  private mutating func addErrorsOfUnparsedClients() {
     if let last = outages.last, last.client?.isByShape == true, last.client?.firstGood == nil, last.breaks.isEmpty {
       unexplained.append(last.client?.failures ?? [])
     }
     let reads = tracks.clients.outages.of(.read, overlapping: Window(from: log.lastAt, to: nil))
-    unexplained += reads.filter { $0.isByShape && !$0.isBeforeFirstUse && tracks.goesOn($0.failures) }.map(
-      \.failures
-    )
+    let failingReads = reads.filter { $0.isByShape && !$0.isBeforeFirstUse && tracks.goesOn($0.failures) }
+    unexplained += failingReads.map(\.failures)
     for run in tracks.clients.errorRuns.flatMap(parts) { add(run) }
     unexplained += tracks.clients.answeredRuns.filter { $0.lineCount > 2 }
     merge()
   }
 
-  /// A client may wait long for a dead server, but a pause in its errors while all links are whole is one of work.
+  /// Splits a run of errors at pauses that no outage explains, because the client presumably worked during those.
   private func parts(of run: [Occurrence]) -> [[Occurrence]] {
     let pace = run.adjacentPairs().map { $1.at.seconds(since: $0.at) }.filter { $0 > Slack.burst }.median ?? 0
     let longest = min(pace * 2 + Slack.step, ClientTime.timeout + Slack.step)
@@ -160,19 +155,16 @@ package struct WritesTrack: Sendable, ReadsConditions {
     }.map(Array.init)
   }
 
+  /// Adds a run of a client's errors to the outages near it, to a new outage, or to `unexplained`.
   private mutating func add(_ run: [Occurrence]) {
     let span = Window(from: run[0].at, to: run[run.count - 1].at)
     let isUnclear = tracks.clients.outsiders.clients[run[0].source]?.use == .unclear
-    let hadWorked = log.occurrences.first(
-      Sign(.clientSucceeded) { $0.source == run[0].source },
-      member: nil,
-      in: .upTo(span.from)
-    )
-    let isStarting = hadWorked == nil && tracks.startup?.contains(span.to ?? span.from) == true
+    let success = Sign(.clientSucceeded) { $0.source == run[0].source }
+    let hadWorked = log.occurrences.first(success, member: nil, in: .upTo(span.from)) != nil
+    let isStarting = !hadWorked && tracks.startup?.contains(span.to ?? span.from) == true
     let takeover = log.occurrences.first(.leaderAcquired, in: span.widened(bySeconds: Slack.step))
     // Without the logs of servers and proxies, no link is seen to break in a quick change of the leader.
-    if let takeover, !isUnclear, run.count > 1,
-      log.occurrences.contains(.agentHeartbeat, in: .upTo(span.from)),
+    if let takeover, !isUnclear, run.count > 1, log.occurrences.contains(.agentHeartbeat, in: .upTo(span.from)),
       outages(overlapping: span.widened(bySeconds: Slack.report)).isEmpty, !tracks.clients.wouldShow(span),
       span.seconds ?? 0 < Horizon.series
     {
@@ -198,12 +190,12 @@ package struct WritesTrack: Sendable, ReadsConditions {
     let isOver = isWithin && (reach?.to == nil || isFollowedByWrite || !tracks.goesOn(run))
     // The log may end before a client that has lost its connection has tried again.
     let isFresh = log.lastAt < last.at + ClientTime.timeout && run.contains { $0.shows(.connectionError) }
-    let isTelling = run.count > 2 || isFresh || isUnclear && tracks.isLastAttempt(last)
+    let isSignificant = run.count > 2 || isFresh || (isUnclear && tracks.isLastAttempt(last))
     // A service that is not known to use the cluster, and that logs errors between its successes, has not begun to fail.
     let lastSuccess = isUnclear ? tracks.lastSuccess(of: last.source)?.index : nil
     let failsNowAndThen =
       lastSuccess.map { $0 > run[0].index && $0 < last.index && run.after(index: $0).count <= 2 } ?? false
-    guard !isOver, !isStarting, isTelling, !failsNowAndThen || isFresh else { return }
+    guard !isOver, !isStarting, isSignificant, !failsNowAndThen || isFresh else { return }
     // One client's failures are no outage while another one writes.
     let hasOtherWritten = !tracks.clients.writesSucceeded.within(span.widened(bySeconds: -Slack.step)).isEmpty
     guard !tracks.clients.wouldShow(span), !hasOtherWritten || !near.isEmpty else {
