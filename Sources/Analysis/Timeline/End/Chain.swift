@@ -1,6 +1,6 @@
 package import Model
 
-/// The end of the tracks of all that a write depends on.
+/// The health, at the end of the log, of every program that a write depends on.
 package struct Chain: Hashable, Sendable {
   package enum Health: Sendable {
     case broken, unknown, working
@@ -30,6 +30,9 @@ package struct ChainReader {
   private let cluster: Cluster
   private let programs: [(source: SourceID, component: Component)]
   private let storeStates: [String: Chain.Health]
+
+  private var log: IdentifiedLog { observations.log }
+  private var conditions: Conditions { observations.conditions }
 
   /// `programs` include those whose events are no longer held, and `earlier` is the chain before the held events.
   package init(
@@ -66,10 +69,9 @@ package struct ChainReader {
     let others = clients.outsiders.clients.filter { $0.value.use != .unrelated }.keys
     let names = Set((lines.map(\.source) + others).map(observations.log.name))
     guard !names.isEmpty else { return nil }
-    let isWriting =
-      clients.writesSucceeded.last.map { observations.log.lastAt <= $0.at + clients.longestPause } ?? false
+    let isWriting = clients.writesSucceeded.last.map { log.lastAt <= $0.at + clients.longestPause } ?? false
     return Chain.ChainPart(
-      name: observations.log.sources.count > 1 ? names.only ?? "clients" : "clients",
+      name: log.sources.count > 1 ? names.only ?? "clients" : "clients",
       health: writes.atEnd == .fail ? .broken : end.doWritesWork && isWriting ? .working : .unknown
     )
   }
@@ -77,18 +79,13 @@ package struct ChainReader {
   private var pooler: Chain.ChainPart? {
     let poolers = observations.tracks.poolers
     let isDown = poolers.downs.contains { $0.window.to == nil && poolers.members[$0.by.source] == nil }
-    let refuses = observations.conditions.poolerRefusal ?? observations.conditions.poolerWithoutServer != nil
-    return part(
-      .pooler,
-      .pooler,
-      isBroken: isDown || refuses || observations.conditions.openPause != nil,
-      isBack: false
-    )
+    let refuses = conditions.poolerRefusal != nil || conditions.poolerWithoutServer != nil
+    return part(.pooler, .pooler, isBroken: isDown || refuses || conditions.openPause != nil, isBack: false)
   }
 
   private var proxy: Chain.ChainPart? {
     let proxies = observations.tracks.proxies
-    let isClosed = proxies.withoutServer.contains { $0.window.to == nil } || observations.conditions.proxyRefusal != nil
+    let isClosed = proxies.withoutServer.contains { $0.window.to == nil } || conditions.proxyRefusal != nil
     let outage = writes.outages.last.flatMap { $0.window.to == nil ? $0.window : nil }
     let leader = end.members.first { $0.part == .leader }?.name
     let last = outage.flatMap { proxies.transitions.within($0).last { proxies.isForWrites($0, to: leader ?? "") } }
@@ -100,7 +97,7 @@ package struct ChainReader {
     guard let name = programs.first(where: { $0.component.role == role })?.component.name else { return nil }
     let isBroken =
       isBroken || writes.breaks.contains { $0.link == link && $0.window.to == nil }
-      || observations.conditions.lostEntrance(role) != nil
+      || conditions.lostEntrance(role) != nil
     return Chain.ChainPart(name: name, health: isBroken ? .broken : end.doWritesWork || isBack ? .working : .unknown)
   }
 
@@ -128,7 +125,7 @@ package struct ChainReader {
     guard let server = member.server?.current, case let role = server.rawValue else { return (.unknown, "") }
     let open = Set(writes.breaks.filter { $0.window.to == nil }.map(\.link))
     // Clients are the first to notice a lost primary, so its work shows only in their writes, or in another break.
-    let isServing = end.doWritesWork || !open.isEmpty && open.isSubset(of: [.pooler, .route])
+    let isServing = end.doWritesWork || (!open.isEmpty && open.isSubset(of: [.pooler, .route]))
     if member.dcs != nil { return (member.part == .leader && end.doWritesWork ? .working : .broken, "\(role), no DCS") }
     if let note = agentNote(on: member) {
       return (member.agent?.value == .silent ? .unknown : .broken, "\(role), \(note)")
@@ -147,14 +144,12 @@ package struct ChainReader {
 
   // MARK: - The DCS
 
-  private var cutOff: [String] {
-    observations.conditions.storeAtEnd.cutOff.filter { !observations.conditions.end(of: $0).isAgentGone }
-  }
+  private var cutOff: [String] { conditions.storeAtEnd.cutOff.filter { !conditions.end(of: $0).isAgentGone } }
 
   private var store: [Chain.ChainPart] {
     let history = observations.tracks.store
     let lacksQuorum = history.withoutQuorum.contains { $0.window.to == nil }
-    let refuses = observations.conditions.storeAtEnd.refusal != nil
+    let refuses = conditions.storeAtEnd.refusal != nil
     let names = programs.filter { $0.component.role == .dcs }.map { observations.log.name(of: $0.source) }
     // A member is only presumed to run, which failing requests put into doubt.
     let presumed: Chain.Health = cutOff.isEmpty && !lacksQuorum ? .working : .unknown
@@ -162,9 +157,8 @@ package struct ChainReader {
       Chain.ChainPart(name: name, health: storeStates[name] == .working ? presumed : storeStates[name] ?? .unknown)
     }
     guard !lacksQuorum, !refuses else {
-      return members + [
-        Chain.ChainPart(name: "", health: .broken, note: lacksQuorum ? "no quorum" : "refuses requests")
-      ]
+      let note = lacksQuorum ? "no quorum" : "refuses requests"
+      return members + [Chain.ChainPart(name: "", health: .broken, note: note)]
     }
     return members.isEmpty && cluster.dcs != nil
       ? [Chain.ChainPart(name: "", health: .unknown, note: "no log")] : members

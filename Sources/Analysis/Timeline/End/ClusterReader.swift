@@ -29,10 +29,10 @@ struct ClusterReader: ReadsConditions {
     else { return nil }
     guard let history = tracks.servers[member], history.hasServerLog else {
       guard term.ended == nil, conditions.end(of: member).state != .stopped else { return nil }
-      // What others last read in the lock expires with it.
+      // The holder that other members last read is valid only until the lock expires.
       let age = tracks.lock.shown.last?.to.map { log.lastAt.seconds(since: $0) } ?? 0
       let isCurrent = age <= tracks.timing.failover || conditions.listing?.leader == member
-      return log.isHeard(member) || !tracks.isLockFree && isCurrent ? member : nil
+      return log.isHeard(member) || (!tracks.isLockFree && isCurrent) ? member : nil
     }
     return history.finalState.isWritable ? member : nil
   }
@@ -88,8 +88,7 @@ struct ClusterReader: ReadsConditions {
     if term.member == name {
       return primaryAtEnd == name || term.ended == nil ? (term.isStandbyLeader ? .standbyLeader : .leader) : .unknown
     }
-    if [.down, .primary].contains(tracks.servers[name]?.finalState) { return .unknown }
-    return .replica
+    return [.down, .primary].contains(tracks.servers[name]?.finalState) ? .unknown : .replica
   }
 
   private func timelineAtEnd(of name: String) -> Int? {

@@ -9,9 +9,7 @@ extension Observations {
     end.members = log.directory.members.filter { !tracks.leadership.outsiders.contains($0) }.map {
       self.conditions.end(of: $0)
     }
-    end.doubt =
-      end.doWritesWork
-      ? nil : doubtOfListing ?? obstacle.map { .obstacle($0) } ?? doubtOfStart ?? doubtOfClient ?? doubtOfLeader
+    end.doubt = end.doWritesWork ? nil : doubt
     end.isLockFree = tracks.isLockFree
     end.isLeaderUnlisted = conditions.listing?.lacksLeader == true
     end.leaderTask = conditions.leaderTask.flatMap { $0.seconds >= Horizon.task ? $0.clause : nil }
@@ -23,6 +21,11 @@ extension Observations {
       )
     }
     return end
+  }
+
+  /// The most specific reason why the log does not prove that writes work.
+  private var doubt: EndState.UnprovenWrites {
+    doubtOfListing ?? obstacle.map { .obstacle($0) } ?? doubtOfStart ?? doubtOfClient ?? doubtOfLeader
   }
 
   private var doubtOfListing: EndState.UnprovenWrites? {
@@ -49,10 +52,8 @@ extension Observations {
 
   /// The leader's own trouble says more than a client that waits for it.
   private var doubtOfClient: EndState.UnprovenWrites? {
-    guard let last = silences.overdueClient, Unnamed.name(tracks.leadership.terms.last?.member).flatMap(lastWord) == nil
-    else {
-      return nil
-    }
+    let leader = Unnamed.name(tracks.leadership.terms.last?.member)
+    guard let last = silences.overdueClient, leader.flatMap(doubtInOwnLog) == nil else { return nil }
     return .overdueClient("the client \(log.name(of: last.source)) has logged nothing since \(last.at.timeOfDay)")
   }
 
@@ -63,7 +64,7 @@ extension Observations {
 
   private var doubtOfLeader: EndState.UnprovenWrites {
     let leader = Unnamed.name(tracks.leadership.terms.last?.member)
-    if let own = leader.flatMap(lastWord) { return own }
+    if let own = leader.flatMap(doubtInOwnLog) { return own }
     let unheard = leader.flatMap { log.isHeard($0) ? nil : $0 }
     guard let claim = conditions.listing?.claim else {
       return conditions.leaderTask.map { .unfinished($0.clause) } ?? .missingLog(of: unheard)
@@ -73,7 +74,7 @@ extension Observations {
     )
   }
 
-  private func lastWord(of leader: String) -> EndState.UnprovenWrites? {
+  private func doubtInOwnLog(of leader: String) -> EndState.UnprovenWrites? {
     if silences.hasFallenSilent(leader), let last = tracks.agents[leader]?.signs.last {
       let lack = Sign.lockRead.fits(last) ? "not ended the round that it began at" : "logged nothing since"
       return .silence("\(tracks.agentName) on \(leader) has \(lack) \(last.at.timeOfDay)")

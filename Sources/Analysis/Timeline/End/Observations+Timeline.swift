@@ -14,21 +14,17 @@ extension Observations {
       spans("down", in: $0.window, by: [$0.by], $0.by.kind == .poolerStopping ? .shown : .presumed(.silence))
     }
     let closed = tracks.proxies.withoutServer.flatMap { spans("no_server", in: $0.window, by: [$0.by]) }
+    let lock = tracks.manager.hasLock ? tracks.lock : nil
+    let holders = spans(of: lock, but: .held(by: Unnamed.successor), named: \.holder)
+    let withoutQuorum = tracks.store.withoutQuorum.flatMap { span in
+      let isLogged = [.dcsQuorumLost, .dcsLeaderLost, .dcsTimedOut].contains(span.by.kind)
+      return spans("no_quorum", in: span.window, by: [span.by], isLogged ? .shown : .presumed(.others))
+    }
     let ofCluster = [
       Lane(.writes, failures(in: writes).over(work(in: writes))),
       Lane(.pooler, stops.over(broken(.pooler, "failing"))),
       Lane(.route, closed.over(broken(.route, "no_server"))),
-      Lane(
-        .lock,
-        spans(of: tracks.manager.hasLock ? tracks.lock : nil, but: .held(by: Unnamed.successor), named: \.holder)
-      ),
-      Lane(
-        .dcs,
-        tracks.store.withoutQuorum.flatMap { span in
-          let isSaid = [.dcsQuorumLost, .dcsLeaderLost, .dcsTimedOut].contains(span.by.kind)
-          return spans("no_quorum", in: span.window, by: [span.by], isSaid ? .shown : .presumed(.others))
-        }
-      ),
+      Lane(.lock, holders), Lane(.dcs, withoutQuorum),
     ]
     let ofDCS = tracks.store.members.tracks.map {
       Lane(.dcsMember, of: $0, $1.flatMap { spans(of: $0, named: \.rawValue) })
@@ -51,19 +47,17 @@ extension Observations {
     // A killed server logs nothing, so that it runs on is presumed only while writes work and its agent is heard.
     let isWatched = doWritesWork && silences.silence(of: member) == nil && end.contact == nil
     let lastServer = end.server.flatMap { $0.state == .down || $0.basis == .shown || isWatched ? $0 : nil }
-    // A program that dies does not say that its trouble, or its work, has ended.
+    // A program that dies logs no end of its state, so these spans are cut to the time in which the program ran.
+    let replication = Lane(.replication, of: member, parts(of: streams, while: server, is: ServerState.recovery.name))
     return [
       ending(server, in: lastServer), ending(agent, in: end.agent), ending(Lane(.start, of: member, []), in: end.start),
-      ending(
-        Lane(.replication, of: member, parts(of: streams, while: server, is: ServerState.recovery.name)),
-        in: end.replication
-      ),
+      ending(replication, in: end.replication),
       Lane(.synchrony, of: member, parts(of: commits, while: server, is: ServerState.primary.name)),
       Lane(.dcs, of: member, parts(of: cuts, while: agent, is: AgentState.running.rawValue)),
     ]
   }
 
-  /// Shown beats presumed, and of two shown values the later one.
+  /// Adds the end state to a lane: a shown state covers the lane's spans, and a presumed state only fills gaps.
   private func ending<Value: RawRepresentable<String>>(_ lane: Lane, in last: StateSpan<Value>?) -> Lane {
     guard let last, last.basis != .presumed(.outdated), log.lastAt.isDated,
       lane.spans.last.map({ $0.value != last.state.rawValue || $0.to < log.lastAt }) ?? true
@@ -101,14 +95,10 @@ extension Observations {
     }
   }
 
-  /// While clients succeed; without them, while a primary is shown and nothing puts it into doubt.
+  /// The spans in which writes work: while clients succeed, or, without clients, while a primary is shown.
   private func work(in writes: WritesTrack) -> [Span] {
-    let pause = tracks.clients.longestPause
-    let track = Track(
-      tracks.clients.writesSucceeded,
-      lifetime: { _ in .bridges(pause) },
-      claim: { _ in .found(Writes.work) }
-    )
+    let (successes, pause) = (tracks.clients.writesSucceeded, tracks.clients.longestPause)
+    let track = Track(successes, lifetime: { _ in .bridges(pause) }, claim: { _ in .found(Writes.work) })
     let ending = spans(of: writes.atEnd == .work ? writes.last : nil, named: \.rawValue)
     let primaries = log.directory.members.filter { !tracks.leadership.outsiders.contains($0) }.flatMap { member in
       (tracks.servers[member]?.track.shown ?? []).filter { span in
@@ -147,7 +137,7 @@ extension Observations {
     (track?.shown ?? []).filter { $0.state != hidden }.flatMap { spans(of: $0, named: name) }
   }
 
-  /// Without the gaps of the log; none if only text without a time shows the value.
+  /// The spans of a value in a window, less the gaps of the log; none if only lines without a time show the value.
   private func spans(_ value: String?, in window: Window, by evidence: [Occurrence?], _ basis: Basis = .shown) -> [Span]
   {
     guard evidence.compactMap(\.self).contains(where: tracks.coverage.hasTime) else { return [] }
