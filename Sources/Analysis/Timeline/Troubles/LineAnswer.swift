@@ -12,8 +12,8 @@ package struct LineAnswer: Hashable, Sendable {
   package let level: Level?
   /// Whether its program may not go on after such a line, and no track judges it.
   package let isFatal: Bool
-  /// Whether its program logs it as plain news.
-  private let isNews: Bool
+  /// Whether the line is merely informational.
+  private let isInformational: Bool
   /// Whether it concerns only one session, statement, role or request.
   package let isOfSession: Bool
   /// Whether it tells of more than passing trouble, however seldom it comes.
@@ -25,21 +25,21 @@ package struct LineAnswer: Hashable, Sendable {
   package init(_ line: Event, details: [Event] = [], sequence: TroubleRule? = nil, version: String? = nil) {
     // A detail with an event answers for itself, and no detail makes its record harmless.
     let further = details.flatMap { detail in
-      detail.matches.filter {
-        $0.isQuoted
-          || ($0.rule.needsOnlySigns
-            ? detail.kind == .remark && ($0.rule.isReason || $0.rule.rank == .cause) : $0.part != .message)
+      detail.matches.filter { match in
+        if match.isQuoted { return true }
+        guard match.rule.needsOnlySigns else { return match.part != .message }
+        return detail.kind == .remark && (match.rule.isReason || match.rule.rank == .cause)
       }
     }
     let all = (line.matches + further).whole.filter { $0.rule.affects(version) }
     var own = all.filter { !$0.rule.isReason && !$0.isQuoted }.map(\.rule)
-    // Other lines have given it another kind since it was read.
+    // Later analysis may have changed the event's kind since the rules matched.
     if own.contains(where: { !$0.events.isEmpty && !$0.events.contains(line.kind) }) {
       own.removeAll { !$0.events.contains(line.kind) }
     }
     let quoted = all.first { $0.isQuoted && $0.rule.rank != .harmless }?.rule
     let hasStatement = line.role == .server && line.level ?? .info <= .error && details.contains(where: \.text.isEmpty)
-    // The error of a statement may quote any text, while the server's own failures begin alike.
+    // The error of a statement may quote any text, while PostgreSQL's own failures begin with `could not`.
     let endsInValue = line.role == .server && line.level == .error && line.text.utf8.last == UInt8(ascii: "\"")
     let isClientsText =
       (hasStatement || endsInValue) && line.kind == .remark && line[.error]?.hasPrefix("could not") == false
@@ -53,24 +53,21 @@ package struct LineAnswer: Hashable, Sendable {
     let why = !isUnknown && quoted?.rank == .cause ? quoted : shared
     reason = (rule ?? general)?.rank ?? .symptom == .symptom ? why : nil
     level = line.level
-    // A session's own settings are refused in the words of a file's.
+    // PostgreSQL refuses a session's setting in the same words as a setting in a configuration file.
     let isOwnSetting = line.role == .server && line.level ?? .info >= .warning
     risk = (exact?.risk ?? (exact?.isOfSession == true ? nil : general?.risk)).flatMap {
       $0 == .configuration && isOwnSetting ? nil : $0
     }
-    isGrave =
-      [rule, rule?.isOfSession == true ? nil : general, reason].contains { $0?.severity == .critical }
-      || line.level == .panic
-      || line.role != .server && line.level == .fatal
-    isOfSession = line.isOfSession || hasStatement && line.level == .error && risk == nil && !isGrave
-    isFatal =
-      [.remark, .faultConfiguration, .faultOther].contains(line.kind) && line.role.isOfCluster
-      && line.reason != .noDatabase
-      && line.level ?? .info >= ([.server, .dcs].contains(line.role) ? .fatal : .error)
-    isNews =
-      general?.rank == .harmless
-      || general == nil && line.level ?? .info < .warning
-        && (line.kind != .remark || !line.message.isEmpty && line.level != nil)
+    let rules = [rule, rule?.isOfSession == true ? nil : general, reason]
+    // PostgreSQL's FATAL ends only one session.
+    let endsProgram = line.level == .panic || (line.role != .server && line.level == .fatal)
+    isGrave = endsProgram || rules.contains { $0?.severity == .critical }
+    isOfSession = line.isOfSession || (hasStatement && line.level == .error && risk == nil && !isGrave)
+    let isUntracked = [.remark, .faultConfiguration, .faultOther].contains(line.kind)
+    let hasFatalLevel = (line.level ?? .info) >= ([.server, .dcs].contains(line.role) ? .fatal : .error)
+    isFatal = isUntracked && line.role.isOfCluster && line.reason != .noDatabase && hasFatalLevel
+    let isParsed = line.kind != .remark || (!line.message.isEmpty && line.level != nil)
+    isInformational = general?.rank == .harmless || (general == nil && (line.level ?? .info) < .warning && isParsed)
   }
 
   package var isKnown: Bool { rule != nil || general != nil }
@@ -116,14 +113,13 @@ package struct LineAnswer: Hashable, Sendable {
 
   /// The tracks judge a symptom that has an event, so its rule does not.
   package func severity(isOpen: Bool) -> Severity {
-    let (own, usual) = (
-      rule?.severity.map(Severity.init), general?.severity.map(Severity.init) ?? (isNews && breaks == nil ? .info : nil)
-    )
+    let own = rule?.severity.map(Severity.init)
+    let usual = general?.severity.map(Severity.init) ?? (isInformational && breaks == nil ? .info : nil)
     if let own { return own == .critical && breaks != nil && !isOpen ? .warning : own }
     if rank == .harmless { return .info }
-    let isBroken =
-      rule?.isUsers == true || reason?.severity == .critical || breaks != nil && (rank == .cause || usual == nil)
-    if isOpen && isBroken || level == .panic { return .critical }
+    let breaksPart = breaks != nil && (rank == .cause || usual == nil)
+    let isBroken = rule?.isUsers == true || reason?.severity == .critical || breaksPart
+    if (isOpen && isBroken) || level == .panic { return .critical }
     return usual == .info && isOpen && rank == .cause ? .warning : usual ?? .warning
   }
 }

@@ -30,7 +30,7 @@ package struct RuleEpisode: Hashable, Sendable {
   package var count = 0
   /// The line of its record that says why.
   package var detail: Evidence?
-  /// The same without its head.
+  /// The text of the record's further lines, without their heads.
   package var words: String?
   /// Further sentences on its meaning.
   package var addition = ""
@@ -51,7 +51,7 @@ package struct RuleEpisode: Hashable, Sendable {
   package var isOfUpstream = false
   /// Whether every repetition was followed at once by its end.
   package var isPassing = true
-  /// Whether one that was not lies outside all incidents.
+  /// Whether a repetition that did not pass at once lies outside all incidents.
   package var isAside = false
   /// Whether an incident or a finding cites one of its lines.
   package var isCited = false
@@ -62,13 +62,14 @@ package struct RuleEpisode: Hashable, Sendable {
 
   /// Whether something does not work because of it.
   package var isBreaking: Bool {
-    answer.isLasting || severity == .critical || isLastWord && answer.isFatal && !answer.isKnown && !isRecord
+    let isCrash = isLastWord && answer.isFatal && !answer.isKnown && !isRecord
+    return answer.isLasting || severity == .critical || isCrash
   }
   package var member: String? { Unnamed.name(key.member) }
   package var severity: Severity {
     let usual = answer.severity(isOpen: isOpen)
     guard !isMinor else { return usual == .info ? .info : .warning }
-    return closesEntrance || isLastWord && (isAside || answer.rank == .cause) && answer.isFatal && answer.isKnown
-      ? .critical : usual
+    let stopsProgram = isLastWord && answer.isFatal && answer.isKnown && (isAside || answer.rank == .cause)
+    return closesEntrance || stopsProgram ? .critical : usual
   }
 }

@@ -8,13 +8,13 @@ struct RuleSequences {
   /// The arrivals of their other lines.
   private(set) var explained: Set<Int> = []
 
-  /// A traceback has up to a hundred lines.
+  /// The most lines between two parts of a sequence; a traceback has up to a hundred.
   private static let distance = 200
 
   init(_ lines: [Event], version: String?) {
     var found: [Int: (rule: TroubleRule, lines: [RuleMatch.Part: [Event]])] = [:]
-    for line in lines.filter({ $0.matches.contains(where: \.rule.isSequence) }).sorted(by: { $0.arrival < $1.arrival })
-    {
+    let candidates = lines.filter { $0.matches.contains(where: \.rule.isSequence) }
+    for line in candidates.sorted(by: { $0.arrival < $1.arrival }) {
       for match in line.matches where match.rule.isSequence {
         found[match.number, default: (match.rule, [:])].lines[match.part, default: []].append(line)
       }

@@ -5,7 +5,7 @@ public import Model
 package struct TroubleContext: Sendable, ReadsConditions {
   let conditions: Conditions
 
-  /// Whether it is no trouble of this cluster where it stands.
+  /// Whether a line is no trouble of this cluster, given its context.
   func isExpected(_ line: Occurrence, isEntranceClosed: Bool) -> Bool {
     tracks.isOfNewData(line) || tracks.isOvercome(line) || tracks.proxies.isForeign(line) || line.isOfOtherService
       || isOfStartup(line) && !(isEntranceClosed && line.role == .pooler)
@@ -20,7 +20,7 @@ package struct TroubleContext: Sendable, ReadsConditions {
       let before = Window(from: line.at - Slack.report, to: line.at)
       return log.occurrences.last(.serverShutdownRequested, member: line.member, in: before)?.mode == .immediate
     case .agentServerDown:
-      // Patroni logs "Postgresql is not running" in every round of a rewind, a copy or a crash recovery.
+      // Patroni logs `Postgresql is not running.` in every round of a rewind, a copy or a crash recovery.
       let round = Window(from: line.at, to: line.at + Slack.step)
       let recovery = log.occurrences.first(.serverCrashRecovery, member: line.member, in: round)
       return log.occurrences.contains(.rewindStarted, .cloneStarted, member: line.member, in: round)
@@ -34,19 +34,21 @@ package struct TroubleContext: Sendable, ReadsConditions {
   func vacancy(from first: Occurrence, to last: Occurrence) -> String {
     guard let backend = first.emptiedBackend else { return "" }
     let name = " The backend is \(backend.prefix(100))."
-    guard let up = refill(after: first), up.index > last.index, first.at.isDated else { return name }
+    guard let up = firstServerUp(after: first), up.index > last.index, first.at.isDated else { return name }
     return name + " It had no server from \(first.at.timeOfDay) to \(up.at.timeOfDay)."
   }
 
   /// Whether the backend for reads that a line left without a server has one again.
   func areReadsBack(after line: Occurrence) -> Bool {
-    guard let backend = line.emptiedBackend,
-      tracks.proxies.readBackends.contains(backend) || ProxyHistory.isForReads(backend)
-    else { return false }
-    return refill(after: line) != nil
+    guard let backend = line.emptiedBackend, isForReads(backend) else { return false }
+    return firstServerUp(after: line) != nil
   }
 
-  private func refill(after line: Occurrence) -> Occurrence? {
+  private func isForReads(_ backend: String) -> Bool {
+    tracks.proxies.readBackends.contains(backend) || ProxyHistory.isForReads(backend)
+  }
+
+  private func firstServerUp(after line: Occurrence) -> Occurrence? {
     log.occurrences.of(.proxyServerUp).after(index: line.index).first {
       $0[.backend] == line.emptiedBackend && $0.source == line.source
     }
@@ -58,7 +60,7 @@ package struct TroubleContext: Sendable, ReadsConditions {
       && line.member.flatMap { tracks.servers[$0]?.finalState } == .primary
   }
 
-  /// Whether the server or the stream that a line misses has worked since and still does, or its task has ended.
+  /// Whether the server or the stream whose failure a line reports has worked since, or the line's task has ended.
   func isRefuted(_ line: Occurrence) -> Bool {
     switch line.kind {
     case .bootstrapFailed, .bootstrapWaiting, .cloneFailed, .serverStartFailed:
@@ -66,10 +68,8 @@ package struct TroubleContext: Sendable, ReadsConditions {
       return [.primary, .recovery].contains(run.state) && run.began?.index ?? -1 > line.index
     case .replicationSlotChanged where line.reason == .missing:
       let standby = line.isStreamRefused ? line.member : line[.slot].flatMap(log.directory.canonical)
-      return standby.flatMap { tracks.replication[$0] }.map {
-        $0.isStreamingAtEnd && $0.lastingStream(after: line.at) != nil
-      }
-        ?? false
+      guard let replication = standby.flatMap({ tracks.replication[$0] }) else { return false }
+      return replication.isStreamingAtEnd && replication.lastingStream(after: line.at) != nil
     case .agentTaskRunning:
       let ends: [EventKind] = [.rewindSucceeded, .rewindFailed, .cloneSucceeded, .agentHeartbeat]
       return log.occurrences.last(ends, member: line.member)?.index ?? -1 > line.index
@@ -88,11 +88,10 @@ package struct TroubleContext: Sendable, ReadsConditions {
       let span = line[.server].flatMap(log.directory.canonical).flatMap({ tracks.servers[$0]?.spans.last }),
       span.from <= line.at
     else { return false }
-    return span.state
-      == (tracks.proxies.readBackends.contains(backend) || ProxyHistory.isForReads(backend) ? .primary : .recovery)
+    return span.state == (isForReads(backend) ? .primary : .recovery)
   }
 
-  /// Whether a program missed another one that had not started yet.
+  /// Whether a program only failed to reach another one that had not started yet.
   package func isOfStartup(_ line: Occurrence) -> Bool {
     guard let startup = tracks.startup, startup.contains(line.at) else { return false }
     let waits: [EventKind] = [
@@ -109,10 +108,11 @@ package struct TroubleContext: Sendable, ReadsConditions {
       return first.index > line.index
         && (line.kind != .cloneDataRemoved || log.occurrences.contains(.bootstrapSucceeded))
     }
-    return [.proxy, .pooler, .client].contains(line.role) && !line.kind.rawValue.hasPrefix("fault.")
-      && ![conditions.lostEntrance, conditions.openPause, tracks.proxies.stranded].contains(line)
-      && !(line.emptiesBackend
-        && tracks.proxies.withoutServer.contains { $0.window.to == nil && $0.window.from <= line.at })
+    guard [.proxy, .pooler, .client].contains(line.role), !line.kind.rawValue.hasPrefix("fault."),
+      ![conditions.lostEntrance, conditions.openPause, tracks.proxies.stranded].contains(line)
+    else { return false }
+    guard line.emptiesBackend else { return true }
+    return !tracks.proxies.withoutServer.contains { $0.window.to == nil && $0.window.from <= line.at }
   }
 
   /// Whether a client ended, or a container without lines of the cluster ended well, as a migration does.
@@ -120,8 +120,7 @@ package struct TroubleContext: Sendable, ReadsConditions {
     guard line.kind == .runtimeExited, line.member == nil,
       let source = log.sourcesByName[line[.name]]?.first, conditions.entrance(endedBy: line) == nil
     else { return false }
-    return log.sources[source].outsider != nil
-      || line[.code] == "0" && log.firstRoles[source] != .dcs
+    return log.sources[source].outsider != nil || (line[.code] == "0" && log.firstRoles[source] != .dcs)
   }
 
   /// Whether a backend for reads only waited for the first standby.

@@ -24,11 +24,10 @@ struct TroubleEnds: ReadsSilences {
       return line.at == latest ? line.arrival > lines.last?.arrival ?? -1 : line.at > latest
     }
     let work = lastWork(of: answer.breaks ?? episode.component.role.part, in: episode)
-    let isRestarted =
-      lines.last.map { log.undated.lastStart(of: $0.source)?.arrival ?? -1 > $0.arrival } ?? false
-    let isWorking = follows(work) || isRestarted && answer.breaks == .route
+    let isRestarted = lines.last.map { log.undated.lastStart(of: $0.source)?.arrival ?? -1 > $0.arrival } ?? false
+    let isWorking = follows(work) || (isRestarted && answer.breaks == .route)
     (episode.isUnrelieved, episode.pace) = (work == nil, pace(of: lines))
-    // In a loop, every round shows some work before it fails; an unknown traceback beside such work is a script's.
+    // Each round of a loop shows some work before it fails; an unknown traceback beside such work comes from a script.
     let isLoop = tracks.goesOn(lines) && (answer.isKnown || lines[0].event.isRecord)
     if answer.rank == .harmless || follows(stated[[answer.rule?.id ?? "", episode.last.source]]) {
       episode.isOpen = false
@@ -78,7 +77,7 @@ struct TroubleEnds: ReadsSilences {
     let (occurrences, member) = (log.occurrences, episode.key.member)
     let role = episode.component.role
     let isOwnLog = member == nil && !role.isOnNode && role != .client
-    func own(_ kinds: EventKind..., if condition: @escaping (Occurrence) -> Bool = { _ in true }) -> Occurrence? {
+    func lastOwn(_ kinds: [EventKind], if condition: @escaping (Occurrence) -> Bool = { _ in true }) -> Occurrence? {
       let lasts = kinds.compactMap { kind in
         let sign = Sign(kind) {
           (!isOwnLog || $0.role == .client || log.name(of: $0.source) == episode.last.source) && condition($0)
@@ -88,46 +87,36 @@ struct TroubleEnds: ReadsSilences {
       return lasts.max { $0.index < $1.index }
     }
     switch part {
-    case .agent: return own(.agentHeartbeat, .leaderAcquired)
+    case .agent: return lastOwn([.agentHeartbeat, .leaderAcquired])
     case .server:
-      return own(
-        .serverReady,
-        .serverReadyReadOnly,
-        .agentHeartbeat,
-        .replicationStreaming,
-        .clientWriteSucceeded,
-        .serverProbed
-      ) {
+      let kinds: [EventKind] = [
+        .serverReady, .serverReadyReadOnly, .agentHeartbeat, .replicationStreaming, .clientWriteSucceeded,
+        .serverProbed,
+      ]
+      return lastOwn(kinds) {
         // A server that answers pg_isready has ceased to turn clients away, but may have any other trouble.
-        $0.kind != .serverProbed || $0.state == .accepting && role == .server && episode.answer.rank == .symptom
+        $0.kind != .serverProbed || ($0.state == .accepting && role == .server && episode.answer.rank == .symptom)
       }
     case .replication:
       // A standby's heartbeat says nothing about its stream, but without the server's log nothing else would end it.
       let isServerHeard = member.flatMap { tracks.servers[$0]?.hasServerLog } ?? false
-      return own(
-        .replicationStreaming,
-        .serverReady,
-        .leaderAcquired,
-        .cloneSucceeded,
-        .rewindSucceeded,
-        .agentHeartbeat
-      ) {
-        $0.kind != .agentHeartbeat || $0.statedRole == .leader || !isServerHeard && episode.component.role == .agent
+      let kinds: [EventKind] = [
+        .replicationStreaming, .serverReady, .leaderAcquired, .cloneSucceeded, .rewindSucceeded, .agentHeartbeat,
+      ]
+      return lastOwn(kinds) {
+        $0.kind != .agentHeartbeat || $0.statedRole == .leader || (!isServerHeard && role == .agent)
       }
     case .lock:
-      return occurrences.last(
-        Sign(.leaderAcquired, .agentHeartbeat, .timelineSelected) { $0[.role] != "none" },
-        member: nil,
-        in: nil
-      )
-    case .dcs where episode.component.role == .dcs: return own(.dcsReady, .dcsLeaderElected)
-    case .dcs: return own(.agentHeartbeat, .leaderAcquired, .leaderRenewed)
+      let sign = Sign(.leaderAcquired, .agentHeartbeat, .timelineSelected) { $0[.role] != "none" }
+      return occurrences.last(sign, member: nil, in: nil)
+    case .dcs where episode.component.role == .dcs: return lastOwn([.dcsReady, .dcsLeaderElected])
+    case .dcs: return lastOwn([.agentHeartbeat, .leaderAcquired, .leaderRenewed])
     case .route:
-      return own(.proxyServerUp, .proxyConnected, .proxySessionEnded, .proxyStarting, .clientWriteSucceeded) {
+      return lastOwn([.proxyServerUp, .proxyConnected, .proxySessionEnded, .proxyStarting, .clientWriteSucceeded]) {
         $0.kind != .proxySessionEnded || $0.reason == nil
       }
-    case .pooler: return own(.poolerStarting, .poolerServerConnected, .poolerResumed, .clientWriteSucceeded)
-    case .data: return own(.cloneSucceeded, .cloneDataRemoved, .bootstrapSucceeded, .dcsReady)
+    case .pooler: return lastOwn([.poolerStarting, .poolerServerConnected, .poolerResumed, .clientWriteSucceeded])
+    case .data: return lastOwn([.cloneSucceeded, .cloneDataRemoved, .bootstrapSucceeded, .dcsReady])
     }
   }
 }

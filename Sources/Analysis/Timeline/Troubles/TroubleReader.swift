@@ -1,7 +1,7 @@
 import Algorithms
 package import Model
 
-/// Gathers the lines that tell of trouble into episodes.
+/// Groups the lines that report trouble into episodes.
 package struct TroubleReader: ReadsConditions {
   private struct Record {
     let line: Occurrence
@@ -28,7 +28,7 @@ package struct TroubleReader: ReadsConditions {
     }
   }
 
-  /// In lines, with those of other sources in between.
+  /// The length of the longest record in lines, including the lines of other sources in between.
   private static let longestRecord = 2000
   /// Beyond these, the lines of one message are not told apart: each episode takes a pass over the log.
   private static let mostEpisodes = 200
@@ -59,11 +59,11 @@ package struct TroubleReader: ReadsConditions {
     details = Dictionary(grouping: lines.filter { $0.record != nil }.sorted { $0.arrival < $1.arrival }) {
       LinePlace(source: $0.source, line: $0.record ?? 0)
     }
-    // A routine line with a user's sign is a remark first, and may become an event later.
-    let twice = Set(
-      context.log.remarks.contains { $0.matches.contains(where: \.rule.isUsers) } ? events.map(\.arrival) : []
-    )
-    records = (events + context.log.remarks.filter { $0.record == nil && !twice.contains($0.arrival) }).map { line in
+    // A routine line that matches a user's rule is a remark first, and may become an event later.
+    let hasUsersSign = context.log.remarks.contains { $0.matches.contains(where: \.rule.isUsers) }
+    let duplicates = Set(hasUsersSign ? events.map(\.arrival) : [])
+    records = (events + context.log.remarks.filter { $0.record == nil && !duplicates.contains($0.arrival) }).map {
+      line in
       Record(line: line, details: details(of: line))
     }
     groups = grouped()
@@ -79,7 +79,7 @@ package struct TroubleReader: ReadsConditions {
     return own?.filter { $0 != line && (0...Self.longestRecord).contains($0.arrival - line.arrival) } ?? []
   }
 
-  /// In the order of their first lines; `earlier` are those that were open before these lines.
+  /// The episodes in the order of their first lines; `earlier` are the episodes that were open before these lines.
   package func episodes(after earlier: [RuleEpisode], citing evidence: [Evidence], incidents: [Incident])
     -> [RuleEpisode]
   {
@@ -108,8 +108,9 @@ package struct TroubleReader: ReadsConditions {
         episode.isAside = !later.prefix { $0.from <= line.at }.contains { $0.contains(line.at) }
       }
       let isSettled = zip(dated, windows).contains { incident, window in
-        window.contains(last.at)
-          && (incident.status == .resolved || window.to != nil && !episode.answer.isLasting && !episode.answer.isFatal)
+        guard window.contains(last.at) else { return false }
+        return incident.status == .resolved
+          || (window.to != nil && !episode.answer.isLasting && !episode.answer.isFatal)
       }
       if context.isOver(last) {
         episode.isMended = true
@@ -120,15 +121,15 @@ package struct TroubleReader: ReadsConditions {
       return episode
     }
     Self.reopenCauses(of: &own)
-    let told = Dictionary(grouping: own.filter(\.isCited), by: \.message)
+    let citedByMessage = Dictionary(grouping: own.filter(\.isCited), by: \.message)
     for (index, episode) in own.enumerated() where episode.answer.rank != .cause {
-      own[index].isCited = told[episode.message, default: []].contains {
+      own[index].isCited = citedByMessage[episode.message, default: []].contains {
         $0.key.member == episode.key.member && $0.key.details == episode.key.details
       }
     }
-    own.removeAll {
-      !$0.hasEvent && (!$0.isOpen || $0.pace == nil && !$0.answer.isLasting && $0.answer.level == .warning)
-        && tracks.startup?.contains($0.latest) == true
+    own.removeAll { episode in
+      let isLoneWarning = episode.pace == nil && !episode.answer.isLasting && episode.answer.level == .warning
+      return !episode.hasEvent && (!episode.isOpen || isLoneWarning) && tracks.startup?.contains(episode.latest) == true
     }
     for var old in earlier {
       if let index = own.firstIndex(where: { $0.key == old.key }) {
@@ -154,10 +155,8 @@ package struct TroubleReader: ReadsConditions {
 
   /// A program may start in spite of an error, and refuse its work from then on.
   private static func reopenCauses(of episodes: inout [RuleEpisode]) {
-    let loops = Dictionary(
-      grouping: episodes.filter { $0.isOpen && $0.count >= 3 && $0.answer.rank == .cause },
-      by: \.last.source
-    )
+    let repeating = episodes.filter { $0.isOpen && $0.count >= 3 && $0.answer.rank == .cause }
+    let loops = Dictionary(grouping: repeating, by: \.last.source)
     for (index, cause) in episodes.enumerated()
     where cause.answer.isFatal && cause.answer.rank == .cause && !cause.isOpen {
       episodes[index].isOpen = loops[cause.last.source, default: []].contains {
@@ -179,9 +178,9 @@ package struct TroubleReader: ReadsConditions {
         state: hasRoom ? line[.state] ?? line[.slot] : nil,
         closesEntrance: closes
       )
+      let mayBeInSequence = !record.details.isEmpty && !sequences.rules.isEmpty
       let repetition =
-        line.kind == .remark || sequences.explained.contains(line.arrival)
-          || !record.details.isEmpty && !sequences.rules.isEmpty
+        line.kind == .remark || sequences.explained.contains(line.arrival) || mayBeInSequence
         ? nil
         : Repetition(
           source: line.source,
@@ -192,9 +191,7 @@ package struct TroubleReader: ReadsConditions {
           member: line.member,
           details: details
         )
-      if let place = repetition.flatMap({ known[$0] }),
-        !context.isExpected(line, isEntranceClosed: isEntranceClosed)
-      {
+      if let place = repetition.flatMap({ known[$0] }), !context.isExpected(line, isEntranceClosed: isEntranceClosed) {
         groups[place].lines.append(line)
         continue
       }
@@ -235,8 +232,8 @@ package struct TroubleReader: ReadsConditions {
     guard !sequences.explained.contains(line.arrival) || answer.rank == .cause else { return nil }
     // A function of a client may raise any warning.
     let isOfStatement = level == .warning && record.details.contains(where: \.text.isEmpty)
-    return answer.isKnown || answer.rank == .cause || level >= .warning && !isOfStatement && line[.error] != ""
-      ? answer : nil
+    if answer.isKnown || answer.rank == .cause { return answer }
+    return level >= .warning && !isOfStatement && line[.error] != "" ? answer : nil
   }
 
   private func episode(_ key: RuleEpisode.Key, _ record: Record, _ answer: LineAnswer) -> RuleEpisode {

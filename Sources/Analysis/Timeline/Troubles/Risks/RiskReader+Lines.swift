@@ -10,10 +10,10 @@ extension RiskReader {
     let entrances = [ComponentRole.proxy, .pooler].compactMap(conditions.lostEntrance).map {
       RiskSign(risk: Risk(.entrance, of: $0[.name] ?? log.name(of: $0.source)), line: $0)
     }
-    return ruled + repeatedErrors + stores + entrances + log.directory.members.flatMap(signs)
+    return signsFromRules + repeatedErrors + stores + entrances + log.directory.members.flatMap(signs)
   }
 
-  private var ruled: [RiskSign] {
+  private var signsFromRules: [RiskSign] {
     troubles.groups.flatMap { trouble, lines -> [RiskSign] in
       guard let code = trouble.answer.risk else { return [] }
       return lines.map { line in
@@ -37,7 +37,7 @@ extension RiskReader {
     return code == .configuration ? "\(line.role == .agent ? tracks.agentName : "PostgreSQL") on \(node)" : node
   }
 
-  /// In time order.
+  /// The lines that may show the end of a risk, in time order.
   func repairs(of risk: Risk, on member: String?) -> [Occurrence] {
     func own(_ lines: [Occurrence]) -> [Occurrence] { lines.filter { subject(of: $0, risk.code) == risk.subject } }
     let stated = troubles.repairs[risk.code] ?? []
@@ -57,8 +57,7 @@ extension RiskReader {
             [nil, "dropped"].contains($0[.reason])
           }
         )
-          + (log.directory.canonical(risk.subject).map { occurrences.of(.replicationStreaming, member: $0) }
-            ?? [])
+          + (log.directory.canonical(risk.subject).map { occurrences.of(.replicationStreaming, member: $0) } ?? [])
       case .dcsContact: occurrences.of(.agentHeartbeat, .leaderAcquired, member: member)
       case .dcsMember: returns(ofStoreMember: risk.subject)
       case .entrance: occurrences.of(.proxyStarting, .poolerStarting, .clientWriteSucceeded)
@@ -73,7 +72,7 @@ extension RiskReader {
     return removals + (absences.isEmpty ? occurrences.of(.dcsPeerRestored, .dcsReady) : absences.compactMap(\.back))
   }
 
-  /// Whether a repair is somebody's doing, such as a marker or a restart, after which no return is expected.
+  /// Whether a repair is deliberate, such as a marker or a restart, so that the trouble is not expected to return.
   func removesCause(_ repair: Occurrence, of risk: Risk) -> Bool {
     switch risk.code {
     case .storage: repair.kind != .serverCheckpoint

@@ -9,7 +9,7 @@ package struct RiskReader: ReadsConditions {
   /// The times whose errors an incident explains, in the order of their beginnings.
   let incidents: [Window]
 
-  /// Each takes a pass over its repairs, and names come from the log.
+  /// Limits the risks, because their names come from the log and each risk takes a pass over its repairs.
   private static let mostRisks = 64
 
   package init(_ context: TroubleContext, _ troubles: TroubleReader, besides incidents: [Incident]) {
@@ -32,9 +32,9 @@ package struct RiskReader: ReadsConditions {
   private func rounds(of risk: Risk, _ signs: [RiskSign], after earlier: Incident?) -> [RiskSpan] {
     var repairs = repairs(of: risk, on: signs.first?.line.member ?? earlier?.rootCause.member)[...]
     var open = earlier.map { RiskSpan(risk, of: $0) }
-    let told = earlier?.endedAt ?? open?.latest ?? Window.always.from
+    let coveredUntil = earlier?.endedAt ?? open?.latest ?? Window.always.from
     var spans: [RiskSpan] = []
-    for next in signs.filter({ $0.line.at > told }).map(Optional.some) + [nil] {
+    for next in signs.filter({ $0.line.at > coveredUntil }).map(Optional.some) + [nil] {
       // A reload is logged before its errors.
       let between = repairs.prefix { line in next.map { line.at + Slack.step < $0.line.at } ?? true }
       if var ended = open.flatMap({ $0.end == nil ? end($0, before: next, by: between) : $0 }) {
@@ -50,7 +50,7 @@ package struct RiskReader: ReadsConditions {
     return spans + [open].compacted()
   }
 
-  /// Nil if it lasts until the next sign, or else until the end of the log.
+  /// The span with its end; nil if the span lasts until the next sign, or else until the end of the log.
   private func end(_ span: RiskSpan, before next: RiskSign?, by repairs: ArraySlice<Occurrence>) -> RiskSpan? {
     guard next?.line.folded == nil else { return nil }
     let repair = repairs.first { $0.at >= span.latest && proves($0, endOf: span) }

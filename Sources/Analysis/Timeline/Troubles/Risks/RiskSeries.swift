@@ -5,7 +5,7 @@ package import Model
 package struct RiskSeries {
   /// The end of the log.
   let now: Instant
-  /// Whether an incident of another kind tells a round.
+  /// Whether an incident of another kind already reports a round.
   let isPartOfIncident: (RiskSpan) -> Bool
 
   package init(until now: Instant, isPartOfIncident: @escaping (RiskSpan) -> Bool) {
@@ -18,7 +18,7 @@ package struct RiskSeries {
     var running: [Risk: Int] = [:]
     for var round in rounds {
       let index = running[round.risk].flatMap { admits(round, to: spans[$0]) ? $0 : nil }
-      // A trouble that is expected is back with its first line, however soon that passes.
+      // An expected trouble has returned with its first line, however brief the round is.
       if let index, spans[index].isExpected(at: round.began) {
         spans[index].append(round)
         continue

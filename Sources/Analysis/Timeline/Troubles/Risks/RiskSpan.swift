@@ -1,6 +1,6 @@
 package import Model
 
-/// One time in which a trouble lasted that need not stop any write, or several such rounds in a row.
+/// One round of a lasting trouble that need not stop any write, or several such rounds in a row.
 package struct RiskSpan: Sendable {
   package let risk: Risk
   package let member: String?
@@ -17,7 +17,7 @@ package struct RiskSpan: Sendable {
   package internal(set) var repair: Evidence?
   /// The line in which somebody removed its cause after the last round.
   var mending: Evidence?
-  /// False if another incident tells it, or if a few pasted lines are all that there is.
+  /// False if another incident reports the trouble, or if the log is only a few pasted lines.
   package var isIncident = true
   /// Whether only the expected return of its trouble keeps it open.
   package private(set) var isBetweenRounds = false
@@ -63,7 +63,7 @@ package struct RiskSpan: Sendable {
   }
 
   private mutating func prefer(_ other: RuleEpisode?) {
-    if trouble == nil || trouble?.answer.rank != .cause && other?.answer.rank == .cause { trouble = other }
+    if trouble == nil || (trouble?.answer.rank != .cause && other?.answer.rank == .cause) { trouble = other }
   }
 
   /// When its round is over if no further line has come, because its program would have logged another failure by then.
@@ -85,7 +85,7 @@ package struct RiskSpan: Sendable {
     return switch risk.code {
     case .archiving, .subscription, .dcsContact, .repeatedError: latest >= began + Horizon.series
     case .dcsMember, .entrance: end ?? now >= began + Horizon.trouble
-    // Patroni may resume it in its next round.
+    // Patroni may resume a paused replay in its next round.
     case .replay: end ?? now >= began + PatroniDefaults.lateRound
     case .wraparound, .damage, .storage, .slot, .configuration, .route, .noAllClear: true
     }
