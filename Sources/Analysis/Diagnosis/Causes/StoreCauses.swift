@@ -98,7 +98,7 @@ extension RootCauseReader {
         facts.tracks.store.losses(around: span).isEmpty
         ? facts.tracks.store.unreachable(for: member, in: span).filter { $0.by.shows(.timedOut) } : []
       return stream.map { facts.tracks.hasStartedStream(on: member, in: $0) } == true
-        || cuts.count { !facts.tracks.missesOnlyHost(of: facts.subject, $0) } > 2
+        || cuts.count { !facts.tracks.failedOnlyAtHost(of: facts.subject, $0) } > 2
     }
   }
 }
@@ -229,7 +229,7 @@ private struct StoreSigns {
     cause.support(0.5, by: [own, gaveUp]) {
       isRenewalOnly
         ? "\(member) could not renew the leader lock in the DCS."
-        : "\(member) could not \(own?.isAnswerOfStore == true ? "use" : "reach") the DCS."
+        : "\(member) could not \(own?.isErrorFromStore == true ? "use" : "reach") the DCS."
     }
     explainLoss(in: &cause)
     cause.refute(0.3, if: isEverybody) { "All other members lost it as well." }

@@ -101,7 +101,7 @@ extension FindingDetectors {
     else { return nil }
     return facts.finding(.dcsUnreachable, .warning, member: member, by: [line]) {
       if let refusal { return "\(member) could not use the DCS: \(refusal.reason)." }
-      let failure = "\(member) could not \(line.isAnswerOfStore ? "use" : "reach") the DCS"
+      let failure = "\(member) could not \(line.isErrorFromStore ? "use" : "reach") the DCS"
       return members.count > 1 ? "\(failure), but other members could." : "\(failure)."
     }
   }

@@ -48,9 +48,9 @@ struct ImpactReader {
         ? outage.window.seconds
         : (outage.heardUntil ?? outage.firstGood?.earliest).map { max(0, $0.seconds(since: latest) - outage.rhythm) }
       let maximum =
-        isOpen ? nil : outage.firstGood?.latest.seconds(since: earliest - (outage.isByShape ? outage.rhythm : 0))
+        isOpen ? nil : outage.firstGood?.latest.seconds(since: earliest - (outage.isWithoutParser ? outage.rhythm : 0))
       let proven =
-        outage.failures.last.flatMap { outage.isByShape && !$0.hasTime ? max(latest, $0.at) : nil } ?? shownUntil
+        outage.failures.last.flatMap { outage.isWithoutParser && !$0.hasTime ? max(latest, $0.at) : nil } ?? shownUntil
         ?? facts.log.lastAt
       // A client that logs seldom may have written for another whole interval.
       let unlogged = outage.rhythm > Slack.step ? outage.rhythm : 0
@@ -75,7 +75,7 @@ struct ImpactReader {
     {
       return seen
     }
-    guard let client = outage.client, !client.isByShape, client.lastGood != nil else {
+    guard let client = outage.client, !client.isWithoutParser, client.lastGood != nil else {
       return window(
         outage.window,
         outage.certainSeconds(in: facts.observations.openOutages),

@@ -20,7 +20,7 @@ struct BrokenPath: ReadsObservations {
     let replicas = draft.all(.replicaTrouble).map(\.member)
     isOfPath = draft.disturbances.contains { part in
       let isOfLostReplica = part.isShortage && replicas.contains(part.member)
-      return !part.isReplicas && !isOfLostReplica && part.kind != .client
+      return !part.affectsOnlyReplica && !isOfLostReplica && part.kind != .client
     }
   }
 
@@ -33,12 +33,12 @@ struct BrokenPath: ReadsObservations {
   /// What decides the kind: all that began an outage, and every loss of the primary.
   var deciding: IncidentDraft {
     let hasLoss = draft.disturbances.contains { $0.stopsWrites || $0.kind == .strayPrimary }
-    return draft.keeping { $0.isReplicas ? !isOfPath : hasLoss || canBegin(nearestOutage(to: $0), $0) } ?? draft
+    return draft.keeping { $0.affectsOnlyReplica ? !isOfPath : hasLoss || canBegin(nearestOutage(to: $0), $0) } ?? draft
   }
 
   /// What can have caused the first outage, and the faults on the path that came after its onset.
   var origin: (draft: IncidentDraft, later: [Disturbance]) {
-    let later = draft.disturbances.filter { !$0.isReplicas && !canBegin(draft.outages.first, $0) }
+    let later = draft.disturbances.filter { !$0.affectsOnlyReplica && !canBegin(draft.outages.first, $0) }
     let numbers = Set(later.map(\.number))
     guard draft.stackStop == nil, let next = later.first?.start,
       let rest = draft.keeping({ $0.isTrigger ? !numbers.contains($0.number) : $0.start < next }), !rest.isReplicaOnly
@@ -58,7 +58,7 @@ struct BrokenPath: ReadsObservations {
   private func canBegin(_ outage: WriteOutage?, _ part: Disturbance) -> Bool {
     guard part.isTrigger else { return true }
     let isFurtherChange = part.change != nil && part.number != firstChange?.number
-    guard !part.isReplicas, !isFurtherChange else { return false }
+    guard !part.affectsOnlyReplica, !isFurtherChange else { return false }
     guard let outage, let onset = onsets[outage.at], case let latest = onset + Slack.report else { return true }
     let first = outage.breaks.first
     // Clients notice the end of a pooler or a proxy at once.

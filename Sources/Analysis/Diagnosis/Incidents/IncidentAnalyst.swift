@@ -124,7 +124,7 @@ struct IncidentAnalyst: Sendable {
     let isFailing = facts.status == .ongoing && facts.draft.has(.routing) && facts.writesAtEnd == .fail
     // Where clients log, their next attempt decides.
     let isAwaited = facts.draft.outages.only.map {
-      $0.client == nil && facts.tracks.clients.areThere(in: $0.window)
+      $0.client == nil && facts.tracks.clients.hasLines(in: $0.window)
     }
     let failed = (impact.failedWrites ?? 0) > 0 || impact.writeOutage != nil && isAwaited != true || isFailing
     return failed ? .critical : .warning

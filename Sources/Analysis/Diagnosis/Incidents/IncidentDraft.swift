@@ -53,7 +53,7 @@ public struct IncidentDraft: Hashable, Sendable {
   /// The times of its problems, in order and apart; a standby may stay away through all rounds of other trouble.
   var disturbedTimes: [Window] {
     let areReplicasAside = !isReplicaOnly
-    let windows = disturbances.filter { !(areReplicasAside && $0.isReplicas) }.map(\.window)
+    let windows = disturbances.filter { !(areReplicasAside && $0.affectsOnlyReplica) }.map(\.window)
     return windows.sorted { $0.from < $1.from }.reduce(into: []) { times, next in
       guard let last = times.last, last.overlaps(next) else { return times.append(next) }
       times[times.count - 1] = last.around([next])
@@ -98,7 +98,7 @@ public struct IncidentDraft: Hashable, Sendable {
   /// Whether it affects only replicas.
   ///
   /// A member that has diverged has learnt of a promotion, too.
-  var isReplicaOnly: Bool { disturbances.allSatisfy { $0.isReplicas || $0.isPromotion && has(.split) } }
+  var isReplicaOnly: Bool { disturbances.allSatisfy { $0.affectsOnlyReplica || $0.isPromotion && has(.split) } }
 
   /// The promotions that nothing but their landmarks shows.
   var barePromotions: [Promotion] {

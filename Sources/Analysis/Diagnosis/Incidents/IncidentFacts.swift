@@ -96,7 +96,7 @@ public struct IncidentFacts: Sendable, ReadsObservations {
   var isOnProbation: Bool { status == .resolved && draft.probation != nil }
 
   /// Whether there are client lines for this time.
-  var hasClients: Bool { tracks.clients.areThere(in: window) }
+  var hasClients: Bool { tracks.clients.hasLines(in: window) }
 
   /// The line in which the primary steps down because its cluster is made a standby cluster.
   var stepToStandby: Occurrence? {

@@ -46,7 +46,7 @@ struct MilestoneReader: ReadsObservations {
     // If a server was down during a longer pause of a client, the client was waiting for it.
     let stops = draft.disturbances.filter(\.stopsWrites).map(\.window)
     guard let first = stops.first else { return [] }
-    return tracks.clients.hesitations.of(.read, overlapping: first.around(stops))
+    return tracks.clients.unprovenPauses.of(.read, overlapping: first.around(stops))
       .filter { stops.contains(where: $0.mayBelong) }.map { $0.caused(by: stops) }.filter { $0.window.seconds != 0 }
   }
 

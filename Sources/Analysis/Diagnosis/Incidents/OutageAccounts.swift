@@ -66,7 +66,7 @@ struct OutageAccounts {
     let leader = facts.tracks.leadership.leader(at: outage.at)
     let faults = facts.draft.disturbances.filter { fault in
       let isOfFormerLeader = fault.kind == .leaderWithoutStore && fault.member != leader
-      return fault.isTrigger && !fault.isReplicas && !isOfFormerLeader
+      return fault.isTrigger && !fault.affectsOnlyReplica && !isOfFormerLeader
     }
     return narrow.refusal == nil && !narrow.draft.disturbances.contains(where: \.stopsWrites)
       && (faults.isEmpty

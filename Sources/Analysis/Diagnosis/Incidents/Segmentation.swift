@@ -71,7 +71,9 @@ struct Segmentation: ReadsObservations {
       return drafts.append(IncidentDraft(disturbance, serviceEnd: writes.recovery(from: disturbance)))
     }
     drafts[index].add(disturbance)
-    guard !disturbance.isReplicas || drafts[index].isReplicaOnly, let end = drafts[index].serviceEnd else { return }
+    guard !disturbance.affectsOnlyReplica || drafts[index].isReplicaOnly, let end = drafts[index].serviceEnd else {
+      return
+    }
     drafts[index].serviceEnd = writes.recovery(from: disturbance).map { max(end, $0) }
   }
 
@@ -89,7 +91,7 @@ struct Segmentation: ReadsObservations {
         let hasNewLeader = !tracks.leadership.terms.after(end + Slack.report).upTo(symptom.start).isEmpty
         if hasNewLeader { return false }
         // Once clients are served again, a fault that is over explains their single errors, but no further outage.
-        let hasCause = drafts[index].disturbances.contains { $0.isTrigger && !$0.isReplicas }
+        let hasCause = drafts[index].disturbances.contains { $0.isTrigger && !$0.affectsOnlyReplica }
         let isOutage = symptom.window.seconds ?? .infinity >= Horizon.delay
         if hasCause, isOutage, symptom.start > end + Horizon.calm { return false }
         // Trouble that lasts longer than both the quiet period and the incident is no after-effect.
@@ -119,7 +121,7 @@ struct Segmentation: ReadsObservations {
   private func joins(_ disturbance: Disturbance, _ draft: IncidentDraft, _ overcome: inout Instant?) -> Bool {
     let isOfLostMember =
       disturbance.kind == .diskFull && draft.isReplicaOnly && draft.lostMembers == [disturbance.member]
-    if disturbance.isReplicas || isOfLostMember { return replicaJoins(disturbance, draft, &overcome) }
+    if disturbance.affectsOnlyReplica || isOfLostMember { return replicaJoins(disturbance, draft, &overcome) }
     if draft.isReplicaOnly {
       // An agent finds its server stopped and the lock free in the same round.
       let isLeaderless = tracks.shows(.lockRead, disturbance.evidence.first) && disturbance.member == nil

@@ -53,7 +53,7 @@ extension CorrelatedLog {
     let facts = facts[index]
     return facts.kind == .primaryOutage && incidents[index].rootCause.code == .unknown && facts.tracks.manager.hasLock
       && !facts.conditions.isPaused
-      && changes.missedLeader != nil
+      && changes.unreachableLeader != nil
       && facts.log.lastAt.seconds(since: facts.start) <= facts.tracks.timing.round + Slack.step
   }
 

@@ -21,7 +21,7 @@ package struct TroubleChoice {
     for var trouble in log.troubles {
       // A server that still starts does not answer, and the start says why.
       let isExplained = tasks.contains { $0.member == trouble.member && trouble.latest <= $0.latest + Horizon.calm }
-      if trouble.answer.missesServer, isExplained { continue }
+      if trouble.answer.reportsUnresponsiveServer, isExplained { continue }
       let weight = log.weight(of: trouble, isPaste: isPaste)
       if weight != .full {
         (trouble.isMinor, trouble.isOpen) = (true, weight == .repeated && trouble.isOpen)
@@ -90,7 +90,7 @@ package struct TroubleChoice {
       isExplained || !isPaste && incident.kind != .primaryOutage
     else { return false }
     let isOfWay = trouble.hasEvent && [.proxy, .pooler, .client].contains(trouble.component.role)
-    guard isOfWay || trouble.answer.missesUpstream && trouble.member != incident.oldPrimary else { return false }
+    guard isOfWay || trouble.answer.reportsLostUpstream && trouble.member != incident.oldPrimary else { return false }
     return incident.milestones.leaderElectedAt.map {
       isOfWay
         ? log.log.lastAt <= $0 + ProxyTime.poolerAttempt

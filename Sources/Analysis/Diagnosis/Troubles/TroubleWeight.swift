@@ -37,11 +37,11 @@ extension CorrelatedLog {
     let isOfBroken = end.members.contains { $0.name == trouble.member && !$0.state.isFine }
     if trouble.pace != nil && !struggling.isEmpty || isOfBroken && !answer.isOfSession { return .full }
     // HAProxy logs an alert only if something of it does not work, and often without a time.
-    let goesOn = trouble.pace != nil && trouble.isUnrelieved || trouble.component.role == .proxy
+    let goesOn = trouble.pace != nil && trouble.hasNoWorkSince || trouble.component.role == .proxy
     let endsProgram = answer.level == .fatal && answer.rank == .cause && !trouble.hasEvent
     if !answer.isOfSession, answer.isFatal, goesOn || endsProgram { return .full }
     // An error that no parser knows rules out the all-clear, and only a later line could show that it has passed.
-    if !answer.isKnown, !answer.isOfSession, answer.rank == .cause, answer.level == .error, trouble.isUnrelieved {
+    if !answer.isKnown, !answer.isOfSession, answer.rank == .cause, answer.level == .error, trouble.hasNoWorkSince {
       return .full
     }
     if isPaste { return trouble.count > 2 ? .repeated : .passing }

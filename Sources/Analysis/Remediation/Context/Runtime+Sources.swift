@@ -56,7 +56,7 @@ extension Runtime {
 
   /// The proxy or pooler that only a client's error names; under Compose, a host's name is that of its service.
   init?(missed program: ComponentRole, in observations: Observations) {
-    guard observations.isOfCompose, let host = observations.log.missedEntrance(program) else { return nil }
+    guard observations.isOfCompose, let host = observations.log.unreachableEntrance(program) else { return nil }
     let isContainer = observations.log.sources.contains { $0.name == host }
     self =
       Runtime(containerOf: host, in: observations)

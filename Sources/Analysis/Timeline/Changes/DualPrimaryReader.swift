@@ -64,7 +64,7 @@ public struct DualPrimaryReader: ReadsChanges {
     let doubt = max(lag, newSpan.began.map { tracks.clockDoubt(between: proof, $0) } ?? 0)
     // In a file of its own, the last lines of a dead primary with a fast clock look the same.
     let isInOtherFile = log.sources[proof.source]?.input != newSpan.began.flatMap { log.sources[$0.source]?.input }
-    let mayBeSkew = isInOtherFile || tracks.leadership.terms.last(upTo: change.acquiredAt)?.lateBeat != nil
+    let mayBeSkew = isInOtherFile || tracks.leadership.terms.last(upTo: change.acquiredAt)?.lateHeartbeat != nil
     let isBeyondDoubt = proof.earliest > (newSpan.began?.latest ?? newSpan.from) + doubt
     let isProven = (oldSpan.to != nil || !mayBeSkew) && isBeyondDoubt
     let wasFrozen = isProven && silence.map { $0.extent != .agentOnly && $0.window.to != nil } == true

@@ -165,7 +165,8 @@ extension Origin {
 extension Changes {
   /// The agent's last heartbeat if others cannot reach this leader; one missed round then counts as a silence.
   fileprivate func lastBeatOfUnreachableLeader(_ member: String) -> Instant? {
-    guard missedLeader == member, let agent = tracks.agents[member], agent.isRegular, let last = agent.signs.last else {
+    guard unreachableLeader == member, let agent = tracks.agents[member], agent.isRegular, let last = agent.signs.last
+    else {
       return nil
     }
     return log.lastAt.seconds(since: last.at) > agent.pace.round + Slack.step && last.kind == .agentHeartbeat

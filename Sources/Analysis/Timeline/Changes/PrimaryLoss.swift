@@ -72,10 +72,12 @@ extension Occurrence {
 
 extension Changes {
   /// The last leader, if the other programs cannot reach it at the end of the log.
-  package var missedLeader: String? { tracks.leadership.terms.last.flatMap { isMissedByAll($0) ? $0.member : nil } }
+  package var unreachableLeader: String? {
+    tracks.leadership.terms.last.flatMap { isUnreachableForOthers($0) ? $0.member : nil }
+  }
 
   /// Whether a standby has failed to reach a leader since its last sign, and so has a proxy, client or second standby.
-  func isMissedByAll(_ term: LeaderTerm) -> Bool {
+  func isUnreachableForOthers(_ term: LeaderTerm) -> Bool {
     guard let last = tracks.agents[term.member]?.signs.last else { return false }
     let seen = max(last.at, tracks.lastSeen(term.member) ?? last.at)
     // Standbys that are cut off run into timeouts, and those of a new leader may still ask the old one.

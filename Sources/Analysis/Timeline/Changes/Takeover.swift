@@ -20,7 +20,7 @@ extension LeadershipChange {
 
 extension Occurrence {
   /// Whether a sign of a primary's loss also shows that the primary had worked until then.
-  public var endsWork: Bool {
+  public var showsWorkUntilLoss: Bool {
     if [.replicationBroken, .replicationTerminated, .runtimeExited].contains(kind) { return true }
     return factsBefore.map { $0.writes ?? ($0.leads == true || $0.runs == true) } ?? false
   }

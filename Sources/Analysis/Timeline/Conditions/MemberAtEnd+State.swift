@@ -80,7 +80,7 @@ extension MemberAtEnd {
     let renewal = occurrences.last(.agentHeartbeat, .leaderAcquired, .leaderRenewed, member: member, in: lately)
     let isListed = row.map { $0.state == .running && $0.statedRole != .replica && lately.contains($0.at) } == true
     let hasEnded = term.ended != nil && !isListed
-    if hasEnded || tracks.isLockFree || changes.isMissedByAll(term) { return .lost }
+    if hasEnded || tracks.isLockFree || changes.isUnreachableForOthers(term) { return .lost }
     let hasItsRole = term.isStandbyLeader || history?.finalState == .primary
     if isListed || (renewal != nil && hasItsRole) { return .renewed }
     let kinds: [EventKind] = [

@@ -110,7 +110,7 @@ extension MemberAtEnd {
     guard let term else { return false }
     let isFormer = tracks.leadership.terms.dropLast().last?.member == member
     // Its server may log until the next heartbeat is due.
-    let late = isFormer ? term.lateBeat?.advanced(bySeconds: tracks.timing.round) : nil
+    let late = isFormer ? term.lateHeartbeat?.advanced(bySeconds: tracks.timing.round) : nil
     let hasLoggedSince = (lastLine?.at.seconds(since: late ?? term.from) ?? 0) > Slack.step
     if hasLoggedSince, !silences.isLongUnseen(member) { return true }
     return silences.silence(ofPrimary: member, around: term.from)?.leavesServerRunning == true

@@ -81,14 +81,14 @@ extension Conditions {
       // Without a client's log, steady refusals of a role are all that shows an application shut out.
       let seconds = span.seconds ?? 0
       let isSteady =
-        seconds > Horizon.trouble && Double(run.count) * Slack.client > seconds && !tracks.clients.areThere(in: span)
+        seconds > Horizon.trouble && Double(run.count) * Slack.client > seconds && !tracks.clients.hasLines(in: span)
       let shared = run.filter { (isSteady || !$0.shows(.ownLimit)) && $0.role != .pooler }
       return shared.lineCount > 2 ? shared : []
     }
   }
 
   /// Whether a standby, the primary or a candidate has lost contact with this member since its last line.
-  public func isMissed(_ member: String) -> Bool {
+  public func isLostByOthers(_ member: String) -> Bool {
     let own = log.occurrences.last(of: member) { $0.role == .agent || $0.role == .server }?.index ?? -1
     let complaints = log.occurrences.of(.replicationSenderStopped, .candidatePeerUnreachable).after(index: own)
     if complaints.contains(where: { $0.member != member && silences.isAbout($0, member) }) { return true }

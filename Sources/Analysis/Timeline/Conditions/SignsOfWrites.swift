@@ -31,7 +31,7 @@ extension Conditions {
       tracks.clients.outsiders.clients[$0.source]?.isPresumed != true
     }
     let killed = term.flatMap { lastingKill(of: $0.member) }?.at
-    guard let success, isRecent(success), tracks.clients.areThere(in: Window(from: log.lastAt, to: log.lastAt)),
+    guard let success, isRecent(success), tracks.clients.hasLines(in: Window(from: log.lastAt, to: log.lastAt)),
       tracks.coverage.silence(after: success) <= tracks.clients.longestPause,
       [term?.ended?.at, moved, killed].compactMap(\.self).allSatisfy({ success.at > $0 })
     else { return nil }
@@ -43,7 +43,7 @@ extension Conditions {
     guard isAtWork(member, as: .primary), !commitsWait(on: member), !tracks.leadership.outsiders.contains(member),
       tracks.agents[member]?.heartbeats.last?.statedRole != .replica
     else { return false }
-    return doubt(about: member) == nil && !isMissed(member) && abandonedWait?.member != member
+    return doubt(about: member) == nil && !isLostByOthers(member) && abandonedWait?.member != member
   }
 
   func isAtWork(_ member: String, as state: ServerState) -> Bool {

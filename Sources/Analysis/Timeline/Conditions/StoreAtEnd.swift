@@ -26,7 +26,7 @@ extension Conditions {
       let answer = log.occurrences.last(.agentLockOwner, member: member)
       return (answer?.index ?? -1) <= (failure?.index ?? -1)
     }
-    return (refusal, cutOff, failures.contains { $0.kind == .dcsUnreachable && !$0.isAnswerOfStore })
+    return (refusal, cutOff, failures.contains { $0.kind == .dcsUnreachable && !$0.isErrorFromStore })
   }
 
   /// Whether Patroni's `Error communicating with DCS` has stopped, the only sign of recovery without heartbeats.

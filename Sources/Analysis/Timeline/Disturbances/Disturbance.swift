@@ -65,7 +65,9 @@ public struct Disturbance: Hashable, Sendable {
   public var stopsWrites: Bool { kind == .primaryInterruption || change != nil }
 
   /// Whether it affects only a replica.
-  public var isReplicas: Bool { kind == .replicaTrouble || kind == .replicaLag || kind == .split || isOnStandby }
+  public var affectsOnlyReplica: Bool {
+    kind == .replicaTrouble || kind == .replicaLag || kind == .split || isOnStandby
+  }
 
   /// Whether something ran out, which need not stop any write.
   package var isShortage: Bool {
@@ -88,5 +90,5 @@ public struct Disturbance: Hashable, Sendable {
   package var isPresumedStop: Bool { kind == .stackStop && evidence.allSatisfy { $0.member == nil } }
 
   /// Whether the only evidence is that members found the lock free, as in Patroni's `Lock owner: None; I am pg1`.
-  public var isFreeLock: Bool { [.agentLockOwner, .candidateRefused].contains(evidence.first?.kind) }
+  public var isShownOnlyByFreeLock: Bool { [.agentLockOwner, .candidateRefused].contains(evidence.first?.kind) }
 }

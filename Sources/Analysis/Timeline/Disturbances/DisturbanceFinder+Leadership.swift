@@ -124,7 +124,7 @@ extension DisturbanceFinder {
     tracks.lock.spans.compactMap { span in
       guard span.state == .free, let first = span.began, let last = span.latest else { return nil }
       let window = span.window
-      let isKnown = found.contains { $0.kind != .client && !$0.isReplicas && $0.window.overlaps(window) }
+      let isKnown = found.contains { $0.kind != .client && !$0.affectsOnlyReplica && $0.window.overlaps(window) }
       // A cluster has no leader while it is being started.
       let isStart = span.to != nil && leadership.terms.within(window).first?.from == leadership.terms.first?.from
       guard last.at.seconds(since: first.at) >= Horizon.task, !isKnown, !isStart, !isCreation(window),
@@ -133,7 +133,7 @@ extension DisturbanceFinder {
       let before = leadership.terms.last(upTo: first.at)?.member
       // Patroni finds its server stopped before it reads the lock, and both are one incident.
       let stop = found.first {
-        before == nil && $0.isReplicas && $0.start < window.from && $0.start + tracks.timing.round > window.from
+        before == nil && $0.affectsOnlyReplica && $0.start < window.from && $0.start + tracks.timing.round > window.from
       }
       let whole = Window(from: stop?.start ?? window.from, to: window.to)
       return Disturbance(.primaryInterruption, of: Unnamed.name(before), in: whole, by: [first, last])
@@ -178,7 +178,7 @@ extension DisturbanceFinder {
     let isWitnessed = (silences.silence(of: term.member)?.meaning ?? .witnessed) == .witnessed
     let isLongSilent = isWitnessed && log.lastAt > seen + agent.pace.silence
     guard tracks.serverState(of: term.member, at: log.lastAt).isWritable,
-      changes.isMissedByAll(term) || isLongSilent, reports.contains(where: { $0.at > seen - Slack.stamp })
+      changes.isUnreachableForOthers(term) || isLongSilent, reports.contains(where: { $0.at > seen - Slack.stamp })
     else { return [] }
     return [Disturbance(.primaryInterruption, of: term.member, in: Window(from: loss.at, to: nil), by: loss.evidence)]
   }

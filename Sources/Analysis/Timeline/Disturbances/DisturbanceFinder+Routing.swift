@@ -92,10 +92,10 @@ extension DisturbanceFinder {
   /// Whether clients' writes stopped around a span; nil without client lines.
   private func hurtsClients(from start: Instant, to end: Instant) -> Bool? {
     let span = Window(from: max(start, end - RuntimeTime.restartDelay) - Slack.client, to: end + ClientTime.timeout)
-    guard tracks.clients.areThere(in: span) else { return nil }
+    guard tracks.clients.hasLines(in: span) else { return nil }
     if !tracks.clients.outages.of(.write, overlapping: span).isEmpty { return true }
     let moment = Window(from: end, to: end)
-    return tracks.clients.hesitations.of(.write, overlapping: span).contains { $0.mayBelong(to: moment) }
+    return tracks.clients.unprovenPauses.of(.write, overlapping: span).contains { $0.mayBelong(to: moment) }
   }
 
   private func lastLogTime(of source: SourceID, before instant: Instant) -> Instant? {

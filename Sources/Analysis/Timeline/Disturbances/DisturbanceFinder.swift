@@ -176,7 +176,7 @@ struct DisturbanceFinder: ReadsConditions {
   /// Failed operations of clients; a mere pause counts only as a part of another problem.
   private func clientOutages() -> [Disturbance] {
     conditions.tracks.clients.outages.all.filter { !$0.isBeforeFirstUse && !$0.isAbandoned }.compactMap { outage in
-      guard outage.operation == .write || (outage.failures.count > 1 && !outage.isByShape) else { return nil }
+      guard outage.operation == .write || (outage.failures.count > 1 && !outage.isWithoutParser) else { return nil }
       let evidence = [outage.lastGood] + outage.failures.prefix(4).map(Optional.some) + [outage.firstGood]
       var window = outage.window
       if silences.isCut(outage) { window.to = outage.failures.last?.at }

@@ -102,7 +102,7 @@ extension Observations {
     let ending = spans(of: writes.atEnd == .work ? writes.last : nil, named: \.rawValue)
     let primaries = log.directory.members.filter { !tracks.leadership.outsiders.contains($0) }.flatMap { member in
       (tracks.servers[member]?.track.shown ?? []).filter { span in
-        span.state.isWritable && !tracks.clients.areThere(in: span.window)
+        span.state.isWritable && !tracks.clients.hasLines(in: span.window)
           && (writes.last != nil || span.to ?? log.lastAt < log.lastAt - tracks.timing.ttl)
       }
     }

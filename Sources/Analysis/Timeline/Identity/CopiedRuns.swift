@@ -23,7 +23,7 @@ struct CopiedRuns: Sendable {
     let launches = Dictionary(grouping: events.filter { $0.event.kind == .serverLaunched }) {
       $0.event.fields.integer(.pid)
     }
-    let inFiles = events.filter { $0.event.role == .server && contents[$0.event.source]?.isAgents == false }
+    let inFiles = events.filter { $0.event.role == .server && contents[$0.event.source]?.hasAgentLines == false }
     for (source, lines) in Dictionary(grouping: inFiles, by: \.event.source) {
       guard let holder = owner(source), let copiedAt = lastCopy[holder] else { continue }
       // The runs of two members overlap in time, so only the order in the files keeps them apart.

@@ -88,7 +88,7 @@ public final class IdentifiedLog: Sendable {
     (self.sources, self.chronology, self.occurrences, firstAt) = (sources, chronology, occurrences, first)
     sourcesByName = Dictionary(grouping: sources.indices) { sources[$0].name }
     // A Kubernetes operator often runs in another namespace, so only the members' sources give the origin.
-    let own = zip(sources, contents).filter { $1.isServers || $1.isAgents }.map(\.0)
+    let own = zip(sources, contents).filter { $1.hasServerLines || $1.hasAgentLines }.map(\.0)
     var origin = own.firstNonNil(\.origin) ?? origin
     origin[.namespace] = origin[.namespace] ?? Self.namespace(in: occurrences, own.compactMap(\.viewer))
     origin.isPodman = sources.contains(where: \.isOfPodman)

@@ -37,7 +37,7 @@ public struct MemberDirectory: Sendable {
     nameSources(by: contents, events)
     addMentionedMembers(in: events)
     adopt(configured, hasAgentNames: contents.contains { !$0.names.isEmpty })
-    if !contents.contains(where: \.isAgents) { addUpstreams(in: events) }
+    if !contents.contains(where: \.hasAgentLines) { addUpstreams(in: events) }
     addProxiedServers(in: events)
     collectAliases(from: events)
     copiedRuns = CopiedRuns(events, contents: contents, owner: member(ofSource:))
@@ -147,7 +147,7 @@ extension MemberDirectory {
     }
     var nameless: [Int] = []
     let isOneFile = sources.allSatisfy { $0.input == sources[0].input }
-    let hasUnnamed = contents.contains { $0.names.isEmpty && $0.isServers }
+    let hasUnnamed = contents.contains { $0.names.isEmpty && $0.hasServerLines }
     let known = hasUnnamed ? Self.namesOfNodes(in: events) : []
     // Beside the container `shop-db2` of db2, `shop-db1` is db1's, but `test-db1` is another server.
     if let model = sources.indices.first(where: { sources[$0].isNamedByPrefix && contents[$0].name != nil }) {
@@ -159,14 +159,16 @@ extension MemberDirectory {
     // If no agent prints its own name, `shop-db1` is the container of the member that other agents call db1.
     let areAgentsNameless = contents.allSatisfy(\.names.isEmpty)
     for member in areAgentsNameless && known.count < Self.most ? known : [] {
-      let names = sources.indices.filter { contents[$0].isAgents && ("-" + sources[$0].name).hasSuffix("-" + member) }
-        .map { sources[$0].name }
+      let names = sources.indices.filter {
+        contents[$0].hasAgentLines && ("-" + sources[$0].name).hasSuffix("-" + member)
+      }
+      .map { sources[$0].name }
       if let name = names.distinct.only, !known.contains(name), member.count > (ownerOfName[name]?.count ?? 0) {
         ownerOfName[name] = member
       }
     }
     ownerOfName.merge(containersOfAgents(by: contents)) { own, _ in own }
-    for (index, source) in sources.enumerated() where contents[index].names.isEmpty && contents[index].isServers {
+    for (index, source) in sources.enumerated() where contents[index].names.isEmpty && contents[index].hasServerLines {
       // `pg1/patroni.log` and `pg1/postgresql.log` have the same source name, and the agent's log names the member.
       ownerOfSource[index] = ownerOfName[source.name] ?? source.nodeName(isAlone: isOneFile, known: known)
       if ownerOfSource[index] == nil { nameless.append(index) }
@@ -198,9 +200,9 @@ extension MemberDirectory {
     let named = sources.indices.filter { contents[$0].name != nil }
     guard !named.contains(where: { sources[$0].isNamedByPrefix }), named.count < Self.most else { return [:] }
     let agents = named.compactMap { contents[$0].name }.distinct
-    let unnamed = sources.indices.filter { sources[$0].isOfCompose && !contents[$0].isAgents }
+    let unnamed = sources.indices.filter { sources[$0].isOfCompose && !contents[$0].hasAgentLines }
     // A container whose programs all log into files may have too few lines to show a server, unlike its siblings.
-    let stems = Set(unnamed.filter { contents[$0].isServers }.map { sources[$0].name.filter { !$0.isNumber } })
+    let stems = Set(unnamed.filter { contents[$0].hasServerLines }.map { sources[$0].name.filter { !$0.isNumber } })
     let containers = unnamed.map { sources[$0].name }.filter { stems.contains($0.filter { !$0.isNumber }) }.distinct
     // Compose appends `-1` to the only container of each service.
     let areServices = containers.allSatisfy { $0.hasSuffix("-1") }
@@ -258,7 +260,7 @@ extension MemberDirectory {
   private mutating func assignByPromotion(_ events: [TimedEvent], by contents: [SourceContent], known: Set<String>) {
     // A collector's prefix identifies a server; a heading or a prompt in pasted text is only an informal label.
     let unnamed = sources.indices.filter {
-      !contents[$0].isAgents && (!sources[$0].isNamedByPrefix || sources[$0].framing == .plain)
+      !contents[$0].hasAgentLines && (!sources[$0].isNamedByPrefix || sources[$0].framing == .plain)
     }
     var logs = Set(unnamed.filter { ownerOfSource[$0].map { !known.contains($0) } ?? false })
     guard !logs.isEmpty else { return }

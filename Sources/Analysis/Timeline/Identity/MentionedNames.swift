@@ -21,7 +21,7 @@ extension IdentifiedLog {
   }
 
   /// The proxy or pooler that a client last failed to reach, by a name of its Compose network.
-  package func missedEntrance(_ program: ComponentRole) -> String? {
+  package func unreachableEntrance(_ program: ComponentRole) -> String? {
     let failures = occurrences.of(.clientConnectFailed, .clientWriteFailed, .clientFailed).suffix(Self.searchedLines)
     let hosts = failures.compactMap { $0.text.after("host name \"") ?? $0.text.after("server at \"") }
     guard let host = hosts.last.map({ String($0.prefix { $0 != "\"" }) }), !host.contains("."),

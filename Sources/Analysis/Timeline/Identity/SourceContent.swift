@@ -11,7 +11,7 @@ struct SourceContent {
   /// The components that decide who is the primary, such as `patroni`.
   private(set) var managers: Set<String> = []
   /// Whether it has lines of an agent.
-  private(set) var isAgents = false
+  private(set) var hasAgentLines = false
   private(set) var isClients = false
   /// The arrival of the pooler's first line, if other programs have logged here before it.
   private(set) var poolersFirstLine: Int?
@@ -37,15 +37,15 @@ struct SourceContent {
     // In an input with name prefixes, a standby's quoted error is a member's log only if it has such a prefix itself.
     let named = Set(sources.filter(\.isNamedByPrefix).map(\.input))
     for index in sources.indices
-    where all[index].cannotFollow && !all[index].isAgents && named.contains(sources[index].input) {
+    where all[index].cannotFollow && !all[index].hasAgentLines && named.contains(sources[index].input) {
       (all[index].hasServerRecord, all[index].serverLines) = (sources[index].isNamedByPrefix, 0)
     }
     return all
   }
 
   /// Whether it has lines of a server; pasted output of a tool has no time of its own and is no member's log.
-  var isServers: Bool {
-    let hasUndatedServerLines = hasFailedStart || !isAgents && serverLines >= 3
+  var hasServerLines: Bool {
+    let hasUndatedServerLines = hasFailedStart || !hasAgentLines && serverLines >= 3
     return !isStore && (hasServerRecord || hasUndatedServerLines && !hasToolOutput)
   }
 
@@ -62,7 +62,7 @@ struct SourceContent {
     if role == .server, event[.store] == "kubernetes" { managers.insert("cloudnativepg") }
     switch role {
     case .agent:
-      isAgents = true
+      hasAgentLines = true
       if let name = event[.name] { names.insert(name) } else { addServerLine(event) }
     case .server: addServerLine(event)
     case .operation: hasToolOutput = true

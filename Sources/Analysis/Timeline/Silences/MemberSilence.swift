@@ -188,7 +188,7 @@ private struct SilenceReader: ReadsTracks {
     if faults.contains(where: { $0.reason == .machinePaused }) { return true }
     let round = Window(from: silence.from - Slack.client, to: silence.from + agent.pace.round)
     let clients = tracks.clients
-    let stops = clients.outages.of(.write, overlapping: round) + clients.hesitations.of(.write, overlapping: round)
+    let stops = clients.outages.of(.write, overlapping: round) + clients.unprovenPauses.of(.write, overlapping: round)
     guard let stop = stops.first(where: { round.contains($0.window.from) && $0.window.contains(due(in: silence)) })
     else { return false }
     let drop = tracks.proxies.firstDown(of: member, in: silence)

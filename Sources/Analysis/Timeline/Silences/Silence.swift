@@ -123,7 +123,7 @@ extension Silences {
 
   /// Whether the client's file, which was copied earlier than the others, ends in the outage.
   public func isCut(_ outage: ClientOutage) -> Bool {
-    guard outage.firstGood == nil, let last = outage.failures.last, last.hasTime || !outage.isByShape else {
+    guard outage.firstGood == nil, let last = outage.failures.last, last.hasTime || !outage.isWithoutParser else {
       return false
     }
     return tracks.coverage.silence(after: last) < Slack.stamp && log.lastAt.seconds(since: last.at) > ClientTime.timeout

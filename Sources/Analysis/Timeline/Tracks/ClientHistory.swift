@@ -28,7 +28,7 @@ public struct ClientOutage: Hashable, Sendable {
   /// Where the logs break off before a gap that hides the end.
   public var heardUntil: Instant?
   /// Whether the client has no parser, so that its behavior after a failure is unknown.
-  public var isByShape = false
+  public var isWithoutParser = false
   /// Whether the client gave up, and no line shows that anything was repaired afterwards.
   var isAbandoned = false
 
@@ -40,7 +40,7 @@ public struct ClientOutage: Hashable, Sendable {
   /// If the client never logs again, the stop must follow its last success at once; otherwise its log merely ends.
   public func mayBelong(to stop: Window) -> Bool {
     guard window.overlaps(stop) else { return false }
-    if isByShape {
+    if isWithoutParser {
       let reach = stop.widened(bySeconds: Horizon.series)
       return firstGood.map { reach.contains(window.from) && reach.contains($0.at) } ?? false
     }
@@ -75,7 +75,7 @@ public struct ClientHistory: Sendable {
   /// Outages that the clients' own lines prove.
   public let outages: ClientOutages
   /// Pauses that are short or fall into a gap of all logs; they count as outages only if a server was down then.
-  public let hesitations: ClientOutages
+  public let unprovenPauses: ClientOutages
   /// Silences between writes in which no other source was heard either.
   public let gaps: [ClosedRange<Instant>]
   /// A client that logs nothing for longer has stopped, in seconds.
@@ -124,7 +124,7 @@ public struct ClientHistory: Sendable {
     }
     omissions = writesSucceeded.isEmpty && coverage.routine.isSearchResult ? [.always] : finder.omissions
     outages = ClientOutages(found.filter(\.isCertain))
-    hesitations = ClientOutages(found.filter { !$0.isCertain })
+    unprovenPauses = ClientOutages(found.filter { !$0.isCertain })
     gaps =
       found.filter { $0.operation == .write }.compactMap(\.unwitnessed)
       + finder.omissions.compactMap { span in
@@ -139,21 +139,21 @@ public struct ClientHistory: Sendable {
   var isThinned: Bool { omissions.contains { $0.seconds ?? .infinity > patience } }
 
   /// Whether the client lines cover a span.
-  public func areThere(in span: Window) -> Bool {
+  public func hasLines(in span: Window) -> Bool {
     let times = (writesSucceeded.ends + writesFailed.ends).map(\.at)
     guard let first = times.min(), let last = times.max() else { return false }
     return last + patience >= span.from && span.to.map { first <= $0 } ?? true
   }
 
   /// Whether a line is of a client without a parser.
-  public func isByShape(_ line: Occurrence?) -> Bool { line.flatMap { outsiders.clients[$0.source] } != nil }
+  public func isWithoutParser(_ line: Occurrence?) -> Bool { line.flatMap { outsiders.clients[$0.source] } != nil }
 
   /// Whether clients would have shown an outage in a span; one without a parser may be slow, or have been stopped.
   func wouldShow(_ span: Window) -> Bool {
     let middle = span.from + (span.seconds ?? Slack.report) / 2
     let omission = omissions[..<omissions.partitioningIndex { $0.from > middle }].last
-    guard areThere(in: span), omission?.contains(middle) != true else { return false }
-    guard isByShape(writesSucceeded.last(upTo: span.from) ?? writesSucceeded.first) else { return true }
+    guard hasLines(in: span), omission?.contains(middle) != true else { return false }
+    guard isWithoutParser(writesSucceeded.last(upTo: span.from) ?? writesSucceeded.first) else { return true }
     let isShort = span.seconds ?? .infinity < Slack.report
     return writesSucceeded.within(span.widened(bySeconds: isShort ? Slack.stamp : -Slack.stamp)).count > 1
   }

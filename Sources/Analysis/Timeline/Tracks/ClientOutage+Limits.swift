@@ -10,7 +10,7 @@ extension ClientOutage {
     let lines = failures.isEmpty ? [lastGood, firstGood].compactMap(\.self) : failures
     guard lines.allSatisfy({ [.writes, .reads].contains(outsiders.clients[$0.source]?.use) }) else { return self }
     var outage = self
-    (outage.isByShape, outage.isCertain) = (true, !failures.isEmpty)
+    (outage.isWithoutParser, outage.isCertain) = (true, !failures.isEmpty)
     guard let first = failures.first, let last = failures.last else { return outage }
     guard let firstGood else {
       if let lastGood, failures.allSatisfy({ $0.source != lastGood.source }) {

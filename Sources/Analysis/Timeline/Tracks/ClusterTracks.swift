@@ -84,7 +84,7 @@ public final class ClusterTracks: Sendable {
         leadership: leadership,
         store: store,
         timing: timing,
-        isOfCompose: zip(sources, contents).allSatisfy { $0.isOfCompose || !$1.isServers && !$1.isAgents }
+        isOfCompose: zip(sources, contents).allSatisfy { $0.isOfCompose || !$1.hasServerLines && !$1.hasAgentLines }
       ).stops()
   }
 

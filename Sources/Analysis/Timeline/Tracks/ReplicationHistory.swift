@@ -59,7 +59,7 @@ extension ClusterTracks {
       $0.state == .broken ? $0.began : nil
     }
     let stop = servers[new]?.spans.last(upTo: change.faultAt).flatMap { $0.state == .down ? $0.began : nil }
-    let end = change.faultEvidence.first.flatMap { $0.member == old && $0.endsWork ? $0 : nil }
+    let end = change.faultEvidence.first.flatMap { $0.member == old && $0.showsWorkUntilLoss ? $0 : nil }
     guard let work = end ?? agents[old]?.lastLead(in: .upTo(change.faultAt)) else { return nil }
     // A standby that is killed logs nothing but its next start.
     let isKilled =

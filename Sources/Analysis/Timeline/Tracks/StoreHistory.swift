@@ -243,12 +243,12 @@ extension ClusterTracks {
     guard own == nil, !log.isHeard(member) else { return own }
     // A member that had been cut off for long says nothing about the leader's contact.
     return store.unreachable.first {
-      $0.window.overlaps(span) && $0.window.from > span.from - timing.ttl && !missesOnlyHost(of: member, $0)
+      $0.window.overlaps(span) && $0.window.from > span.from - timing.ttl && !failedOnlyAtHost(of: member, $0)
     }
   }
 
   /// Whether another agent failed only at the DCS member on this member's host, and then went on.
-  package func missesOnlyHost(of member: String?, _ cut: StoreHistory.Unreachable) -> Bool {
+  package func failedOnlyAtHost(of member: String?, _ cut: StoreHistory.Unreachable) -> Bool {
     guard let member, cut.member != member, cut.window.to != nil else { return false }
     let hosts = log.occurrences.of(.dcsUnreachable, member: cut.member, in: cut.window).compactMap { $0[.host] }
     return !hosts.isEmpty && hosts.allSatisfy { log.directory.canonical($0) == member }

@@ -83,11 +83,11 @@ package struct LineAnswer: Hashable, Sendable {
   /// Whether only a line can end it, and not the mere passing of time.
   package var isLasting: Bool { breaks != nil || rule.map { $0.isUsers || !$0.until.isEmpty } ?? false }
 
-  package var missesUpstream: Bool {
+  package var reportsLostUpstream: Bool {
     general?.events.contains { $0 == .replicationBroken || $0 == .replicationConnectFailed } ?? false
   }
   /// Whether an agent only says that its server does not answer.
-  package var missesServer: Bool { rank == .symptom && general?.events == [.agentServerUnresponsive] }
+  package var reportsUnresponsiveServer: Bool { rank == .symptom && general?.events == [.agentServerUnresponsive] }
   /// Whether an agent says what it is busy with, such as a start.
   package var namesTask: Bool { rule != nil && general?.events == [.agentTaskRunning] }
 

@@ -40,7 +40,7 @@ package struct RuleEpisode: Hashable, Sendable {
   /// Whether it is open, and no later line shows its program at work.
   var isLastWord = false
   /// Whether no line has shown its program at work since it began.
-  package var isUnrelieved = false
+  package var hasNoWorkSince = false
   /// The seconds between its lines; nil unless they go on up to the end of the log.
   package var pace: Double?
   /// Whether the cluster works in spite of it.

@@ -26,7 +26,7 @@ struct TroubleEnds: ReadsSilences {
     let work = lastWork(of: answer.breaks ?? episode.component.role.part, in: episode)
     let isRestarted = lines.last.map { log.undated.lastStart(of: $0.source)?.arrival ?? -1 > $0.arrival } ?? false
     let isWorking = follows(work) || (isRestarted && answer.breaks == .route)
-    (episode.isUnrelieved, episode.pace) = (work == nil, pace(of: lines))
+    (episode.hasNoWorkSince, episode.pace) = (work == nil, pace(of: lines))
     // Each round of a loop shows some work before it fails; an unknown traceback beside such work comes from a script.
     let isLoop = tracks.goesOn(lines) && (answer.isKnown || lines[0].event.isRecord)
     if answer.rank == .harmless || follows(stated[[answer.rule?.id ?? "", episode.last.source]]) {

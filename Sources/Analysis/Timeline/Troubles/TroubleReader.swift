@@ -51,7 +51,7 @@ package struct TroubleReader: ReadsConditions {
     self.context = context
     self.version = version
     isEntranceClosed = context.tracks.startup != nil && context.conditions.closedEntrance != nil
-    let events = context.log.occurrences.all.filter(\.mayTellOfTrouble)
+    let events = context.log.occurrences.all.filter(\.mayShowTrouble)
     let lines = events + context.log.remarks
     let linked = lines.filter { $0.matches.contains { $0.needsOthers } }.sorted { $0.at < $1.at }
     sequences = RuleSequences(linked.map(\.event), version: version)

@@ -6,7 +6,7 @@ extension BreakFinder {
     guard conditions.signOfWrites?.basis != .shown, !conditions.isStandbyCluster(at: log.lastAt) else { return [] }
     let open = Set(found.filter { $0.window.to == nil }.map(\.link))
     // By itself, a leader's last line may be one of a start, or of a handover that another log would show.
-    let loss = disturbances.contains { $0.isTrigger && !$0.isReplicas } ? endOfLeader : nil
+    let loss = disturbances.contains { $0.isTrigger && !$0.affectsOnlyReplica } ? endOfLeader : nil
     let listedDown = conditions.listing.flatMap { $0.outage == nil ? nil : $0.lastRow }
     let lines: [(link: Link, by: Occurrence?)] = [
       (.server, conditions.signOfWrites == nil ? loss ?? listedDown : nil),

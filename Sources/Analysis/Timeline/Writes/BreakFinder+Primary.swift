@@ -35,7 +35,7 @@ extension BreakFinder {
   private func interruption(_ disturbance: Disturbance) -> LinkBreak? {
     guard disturbance.evidence.last?.statedRole != .standbyLeader else { return nil }
     var window = disturbance.window
-    guard disturbance.isFreeLock else {
+    guard disturbance.isShownOnlyByFreeLock else {
       let found = disturbance.evidence.first
       let certainAt = min(found?.at ?? window.from, window.to ?? log.lastAt)
       return serverBreak(of: disturbance.member, in: window, by: found, certainAt: certainAt)
@@ -88,7 +88,7 @@ extension BreakFinder {
     let old = change.oldPrimary
     guard tracks.serverState(of: old, at: change.acquiredAt).isWritable else { return false }
     let beat = tracks.agents[old]?.firstRound(after: change.acquiredAt)
-    let claimsLock = beat.map { $0.isLeadersBeat && tracks.leadership.leader(at: $0.at) != old } ?? false
+    let claimsLock = beat.map { $0.isLeaderHeartbeat && tracks.leadership.leader(at: $0.at) != old } ?? false
     return claimsLock || tracks.agents[old]?.track.shown(at: change.acquiredAt) == .running
   }
 

@@ -51,7 +51,7 @@ struct BreakFinder: ReadsConditions {
     case .poolerFailing: failedLogins(in: disturbance)
     case .descriptorsExhausted where writer == .pooler: whole(.pooler, .presumed(.links))
     case .descriptorsExhausted where writer == .proxy: whole(.route, .presumed(.links))
-    case .transactionIDsExhausted where disturbance.window.to == nil && !disturbance.isReplicas:
+    case .transactionIDsExhausted where disturbance.window.to == nil && !disturbance.affectsOnlyReplica:
       [refusals(in: disturbance)]
     // The sessions that fill a pool or a server can still write, as can a leader without the DCS until it steps down.
     default: []

@@ -38,7 +38,7 @@ package struct OpenOutages: Sendable, ReadsConditions {
     // An application that logs only failures stops logging when writes work.
     guard hasWorked || conditions.signOfWrites == nil else { return nil }
     return tracks.coverage.silence(after: last) > 0
-      || tracks.clients.areThere(in: Window(from: log.lastAt, to: log.lastAt)) ? last : nil
+      || tracks.clients.hasLines(in: Window(from: log.lastAt, to: log.lastAt)) ? last : nil
   }
 
   private func isConfirmed(_ part: LinkBreak) -> Bool {

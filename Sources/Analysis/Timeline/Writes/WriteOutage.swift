@@ -61,7 +61,7 @@ package struct WriteOutage: Hashable, Sendable, Timed {
 
   private func beganUnseen(in openOutages: OpenOutages) -> Bool {
     at.seconds(since: openOutages.log.firstAt) < Slack.report && !openOutages.log.showsCluster(before: at)
-      && breaks.first?.by?.endsWork != true
+      && breaks.first?.by?.showsWorkUntilLoss != true
   }
 }
 

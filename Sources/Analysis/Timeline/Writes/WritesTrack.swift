@@ -19,7 +19,7 @@ package struct WritesTrack: Sendable, ReadsConditions {
 
   package init(_ openOutages: OpenOutages, disturbances: [Disturbance]) {
     self.openOutages = openOutages
-    standbyLosses = disturbances.filter(\.isReplicas).map(\.start)
+    standbyLosses = disturbances.filter(\.affectsOnlyReplica).map(\.start)
     breaks = BreakFinder(conditions: openOutages.conditions).breaks(in: disturbances)
     outages = seenByClients(during: disturbances)
     let crashes = Set<Int?>(disturbances.filter(\.isCrash).map(\.number))
@@ -58,7 +58,7 @@ package struct WritesTrack: Sendable, ReadsConditions {
 
   /// When a disturbance no longer kept writes from working; nil if the log does not show that.
   package func recovery(from disturbance: Disturbance) -> Instant? {
-    if disturbance.kind == .client || disturbance.isReplicas { return disturbance.window.to }
+    if disturbance.kind == .client || disturbance.affectsOnlyReplica { return disturbance.window.to }
     let reach = Window(from: disturbance.start - Slack.client, to: disturbance.window.to.map { $0 + Slack.report })
     let isCutOff = disturbance.kind == .leaderWithoutStore
     var end = disturbance.window.to
@@ -67,7 +67,7 @@ package struct WritesTrack: Sendable, ReadsConditions {
     }
     let seen = outages(overlapping: reach).lastIndex { $0.client?.isCertain == true }
     if let index = [seen, lastOutage[disturbance.number]].compactMap(\.self).max() {
-      let client = outages[index].client.flatMap { $0.isByShape && $0.heardUntil != nil ? nil : $0 }
+      let client = outages[index].client.flatMap { $0.isWithoutParser && $0.heardUntil != nil ? nil : $0 }
       return client?.firstGood?.at ?? outages[index].window.to.map { max($0, end ?? $0) }
     }
     // Writes work in failsafe mode, so they do not show that the DCS is back.
@@ -98,12 +98,12 @@ package struct WritesTrack: Sendable, ReadsConditions {
     // A cluster that starts has no outage before it first works.
     let certain = clients.outages.of(.write, overlapping: .always).filter { outage in
       !outage.isBeforeFirstUse
-        || disturbances.contains { $0.isTrigger && !$0.isReplicas && $0.window.overlaps(outage.window) }
+        || disturbances.contains { $0.isTrigger && !$0.affectsOnlyReplica && $0.window.overlaps(outage.window) }
     }
     // If a server was down during a longer pause of a client, the client was waiting for it.
     var stops: [ClientOutage: [Window]] = [:]
     for stop in disturbances.filter(\.stopsWrites).map(\.window) {
-      for pause in clients.hesitations.of(.write, overlapping: stop)
+      for pause in clients.unprovenPauses.of(.write, overlapping: stop)
       where pause.mayBelong(to: stop) || openOutages.isWaiting(in: pause, for: stop) {
         stops[pause, default: []].append(stop)
       }
@@ -121,8 +121,8 @@ package struct WritesTrack: Sendable, ReadsConditions {
       if client.lastGood == nil, client.heardFrom == nil, whole.from < outage.at - Slack.step {
         outages[index].window.from = max(whole.from, writes.last(upTo: outage.at)?.at ?? whole.from)
       }
-      if let end = client.heardUntil, client.isByShape || client.firstGood == nil {
-        let next = client.isByShape ? nil : writes.first(after: end)?.at
+      if let end = client.heardUntil, client.isWithoutParser || client.firstGood == nil {
+        let next = client.isWithoutParser ? nil : writes.first(after: end)?.at
         outages[index].window.to = [whole.to, next].compactMap(\.self).min()
       }
     }
@@ -131,11 +131,12 @@ package struct WritesTrack: Sendable, ReadsConditions {
 
   /// Gives the errors of clients without a parser to the outages that account for them.
   private mutating func addErrorsOfUnparsedClients() {
-    if let last = outages.last, last.client?.isByShape == true, last.client?.firstGood == nil, last.breaks.isEmpty {
+    if let last = outages.last, last.client?.isWithoutParser == true, last.client?.firstGood == nil, last.breaks.isEmpty
+    {
       unexplained.append(last.client?.failures ?? [])
     }
     let reads = tracks.clients.outages.of(.read, overlapping: Window(from: log.lastAt, to: nil))
-    let failingReads = reads.filter { $0.isByShape && !$0.isBeforeFirstUse && tracks.goesOn($0.failures) }
+    let failingReads = reads.filter { $0.isWithoutParser && !$0.isBeforeFirstUse && tracks.goesOn($0.failures) }
     unexplained += failingReads.map(\.failures)
     for run in tracks.clients.errorRuns.flatMap(parts) { add(run) }
     unexplained += tracks.clients.answeredRuns.filter { $0.lineCount > 2 }
@@ -224,7 +225,7 @@ package struct WritesTrack: Sendable, ReadsConditions {
     outages = outages.sorted { $0.at < $1.at }.reduce(into: []) { all, next in
       // A success between two outages keeps them apart.
       guard let last = all.last, last.client == nil || next.client?.lastGood == nil else { return all.append(next) }
-      let isCut = last.breaks.isEmpty && last.client?.isByShape == true && last.client?.heardUntil != nil
+      let isCut = last.breaks.isEmpty && last.client?.isWithoutParser == true && last.client?.heardUntil != nil
       guard last.window.widened(bySeconds: isCut ? ClientTime.timeout : 0).overlaps(next.window) else {
         return all.append(next)
       }

@@ -71,7 +71,7 @@ struct RowCounts {
       let after = later.first, let rowsAfter = after.integer(.total), areOwn(later.prefix(6))
     else { return nil }
     let confirmed = facts.tracks.clients.writesSucceeded.after(index: before.index).before(index: after.index).count {
-      !facts.tracks.clients.isByShape($0)
+      !facts.tracks.clients.isWithoutParser($0)
     }
     let missing = rowsBefore + confirmed - rowsAfter
     // More rows than this client wrote: others write too, and the counts prove nothing.
@@ -84,7 +84,7 @@ struct RowCounts {
       && reads.adjacentPairs().allSatisfy { earlier, later in
         guard let before = earlier.integer(.total), let after = later.integer(.total) else { return false }
         let written = facts.tracks.clients.writesSucceeded.after(index: earlier.index).before(index: later.index)
-        return after - before == written.count { !facts.tracks.clients.isByShape($0) }
+        return after - before == written.count { !facts.tracks.clients.isWithoutParser($0) }
       }
   }
 }

@@ -73,7 +73,7 @@ struct ClientLossCounter: ReadsChanges {
       return ClientLoss(source: last.source, basis: .uncountable, lower: 0, upper: nil, lines: lines)
     }
     let latestFork = end.latest + max(clockLead, changes.maximumClockLead(last.source))
-    let proven = tracks.clients.isByShape(last) ? 0 : series.fewest(after: latestFork + Slack.answer)
+    let proven = tracks.clients.isWithoutParser(last) ? 0 : series.fewest(after: latestFork + Slack.answer)
     let lower = proven > 0 ? proven : fewestLost(in: series, after: end.at + clockLead + clockDoubt)
     // A clock that is behind hides lost writes, but none can have followed the old primary's end.
     let clockLag = likely == 0 && (closedAt != nil || end.hasStreamedToEnd) ? 0 : clockDoubt

@@ -33,7 +33,7 @@ public struct Occurrence: Hashable, Sendable {
   var record: Int? { log.events[index].event.record }
   var arrival: Int { log.events[index].event.arrival }
   /// Whether a trouble rule may match the line, or the line is a relevant warning or error.
-  var mayTellOfTrouble: Bool {
+  var mayShowTrouble: Bool {
     log.events[index].event.concernsRules || kind.routine.isRelevant && (event.level ?? .info) >= .warning
   }
   /// The line without its framing.
@@ -138,7 +138,7 @@ extension Occurrence {
   var sessionStart: Instant { at - Double(min(max(integer(.durationMilliseconds) ?? 0, 0), .init(Int32.max))) / 1000 }
 
   /// Whether a server has emptied its list of synchronous standbys, which releases every waiting commit.
-  var endsSynchrony: Bool {
+  var clearsSynchronousStandbys: Bool {
     role == .server && self[.setting] == "synchronous_standby_names" && (self[.value] ?? "").isEmpty
   }
 

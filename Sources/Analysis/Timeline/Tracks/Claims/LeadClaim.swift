@@ -27,7 +27,7 @@ enum LeadClaim {
     return switch line.kind {
     case .leaderAcquired: about(line.member, .takes)
     case .bootstrapSucceeded: about(line.member, .founds)
-    case .agentHeartbeat where line.isLeadersBeat: about(line.member, .holds)
+    case .agentHeartbeat where line.isLeaderHeartbeat: about(line.member, .holds)
     case .agentHeartbeat, .agentLockOwner, .rewindStarted, .cloneStarted, .cloneFailed:
       about(line[.leader].flatMap(directory.canonical), .isNamed)
     case .rewindFailed where line.reason != .unreachable: about(line[.leader].flatMap(directory.canonical), .isNamed)
@@ -53,7 +53,7 @@ extension Occurrence {
     return self[.member] != nil && self[.error] == nil
   }
 
-  var isLeadersBeat: Bool { kind == .agentHeartbeat && (statedRole == .leader || statedRole == .standbyLeader) }
+  var isLeaderHeartbeat: Bool { kind == .agentHeartbeat && (statedRole == .leader || statedRole == .standbyLeader) }
 
   /// Whether an agent's line shows that it logs more than warnings; other lines without a level may be the rest of one.
   var isVerbose: Bool {

@@ -30,7 +30,7 @@ extension Claim<SynchronyState> {
     case (.replicationSyncChanged, .removed): dropping
     case (.replicationSyncChanged, .narrowed) where line[.members] == nil: dropping
     case (.replicationSyncChanged, _): becomes(.served, from: [.dropped])
-    case (.serverParameterChanged, _) where line.endsSynchrony: becomes(.off, from: [.waiting, .joined])
+    case (.serverParameterChanged, _) where line.clearsSynchronousStandbys: becomes(.off, from: [.waiting, .joined])
     case (.recoveryStandbyEntered, _): found(.off, over: [.served, .waiting, .joined, .dropped])
     default: nil
     }

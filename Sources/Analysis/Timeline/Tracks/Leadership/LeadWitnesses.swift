@@ -87,7 +87,7 @@ struct LeadWitnesses {
   func recentBeat(of member: String, before line: Occurrence) -> Occurrence? {
     let recent = Window(from: line.at - timing.ttl * 2 / 3, to: line.at)
     return occurrences.of(.agentHeartbeat, member: member, in: recent).last {
-      $0.index < line.index && $0.isLeadersBeat
+      $0.index < line.index && $0.isLeaderHeartbeat
     }
   }
 
@@ -96,7 +96,7 @@ struct LeadWitnesses {
     let next = Window(from: line.at + Slack.burst, to: line.at + timing.slowRound)
     let kinds: [EventKind] = [.agentHeartbeat, .leaderDemoting, .leaderDemoted, .leaderAcquired]
     let last = occurrences.last(kinds, member: member, in: next)
-    return last?.isLeadersBeat == true && !occurrences.contains(.leaderAcquired, member: member, in: next)
+    return last?.isLeaderHeartbeat == true && !occurrences.contains(.leaderAcquired, member: member, in: next)
   }
 
   /// Whether a leader's heartbeat only ends a round from before a freeze, as its next reading of the lock shows at once.
@@ -151,7 +151,7 @@ struct LeadWitnesses {
   /// Whether a line shows that the member had led; a fresh copy looks like a crashed primary, too.
   func hadLed(_ member: String, by line: Occurrence, _ claim: LeadClaim) -> Bool {
     guard claim == .held || (claim == .leaves && line.factsBefore?.leads == true) else { return false }
-    let follows = Sign(.agentHeartbeat) { !$0.isLeadersBeat && $0[.leader] != nil }
+    let follows = Sign(.agentHeartbeat) { !$0.isLeaderHeartbeat && $0[.leader] != nil }
     return !has(follows, member, before: line)
       && !(line.kind == .serverCrashRecovery && has(Sign(.cloneSucceeded), member, before: line))
   }
@@ -161,7 +161,7 @@ struct LeadWitnesses {
     let sign = Sign(.runtimeExited, .runtimeStateChanged, .agentStopping, .serverShutDown, .agentHeartbeat) {
       $0.state == nil || $0.state == .stopped
     }
-    return occurrences.last(sign, member: member, in: window).map { !$0.isLeadersBeat } ?? false
+    return occurrences.last(sign, member: member, in: window).map { !$0.isLeaderHeartbeat } ?? false
   }
 
   /// The first line of the promotion that a line belongs to; nil for a plain start, or if the server died in it.
@@ -212,7 +212,7 @@ struct LeadWitnesses {
     if occurrences.first(namesLeader, member: nil, in: window) != nil { return true }
     guard let end = occurrences.all.last?.at else { return false }
     let lastRound = Window(from: end - timing.slowRound, to: end)
-    return occurrences.first(Sign(.agentHeartbeat) { $0.isLeadersBeat }, member: nil, in: lastRound) != nil
+    return occurrences.first(Sign(.agentHeartbeat) { $0.isLeaderHeartbeat }, member: nil, in: lastRound) != nil
   }
 
   /// The last heartbeat with which a leader keeps its lock without a pause in the minutes after a line.
@@ -246,8 +246,8 @@ struct LeadWitnesses {
       soon.to = max(soon.from, down.at)
     }
     let contradicts = Sign(.agentHeartbeat) { beat in
-      let showsOldLeader = (beat.member == old && beat.isLeadersBeat) || beat[.leader] == old
-      return showsOldLeader || (beat.member == member && !beat.isLeadersBeat)
+      let showsOldLeader = (beat.member == old && beat.isLeaderHeartbeat) || beat[.leader] == old
+      return showsOldLeader || (beat.member == member && !beat.isLeaderHeartbeat)
     }
     let around = Window(from: check.at, to: check.at).widened(bySeconds: Self.race)
     return logged[member]?.contains(check.at) != true && occurrences.first(contradicts, member: nil, in: soon) == nil

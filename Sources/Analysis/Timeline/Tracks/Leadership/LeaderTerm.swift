@@ -20,7 +20,7 @@ public struct LeaderTerm: Hashable, Sendable {
   /// Whether the member leads a standby cluster and stays in recovery by design.
   public var isStandbyLeader = false
   /// The last heartbeat of the former leader, if it seems to come after this term began because a clock is wrong.
-  public var lateBeat: Instant?
+  public var lateHeartbeat: Instant?
   /// With such a heartbeat, the line in which the member lost its stream, which dates the former leader's loss.
   var lostStream: Occurrence?
 }

@@ -43,7 +43,7 @@ extension LeadWitnesses {
     }
     guard first.beginning == .found else { return (member, first) }
     // A leader whose own log does not show it taking the lock has been the leader all the time.
-    if race != nil, member == Unnamed.formerPrimary, first.began?.isLeadersBeat == true { return nil }
+    if race != nil, member == Unnamed.formerPrimary, first.began?.isLeaderHeartbeat == true { return nil }
     // Patroni also queries the other members on the leader, before a switchover.
     if let race, race.member == first.member, first.ended?.reason == .request, sign == race { return nil }
     if race != nil, let lost = lostRace(after: nil, upTo: first.began?.at, against: member) {

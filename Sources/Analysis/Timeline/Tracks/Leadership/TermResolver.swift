@@ -136,7 +136,7 @@ struct TermResolver {
       return begin(member, .implied, by: line)
     }
     guard !witnesses.isSurelyLater(beat, than: promotion) else { return }
-    var term = LeaderTerm(member: member, from: line.at, beginning: .implied, began: line, lateBeat: beat.at)
+    var term = LeaderTerm(member: member, from: line.at, beginning: .implied, began: line, lateHeartbeat: beat.at)
     term.lostStream = witnesses.lostStream(before: promotion)
     terms.append(term)
   }
@@ -227,7 +227,11 @@ struct TermResolver {
   /// The line in which a proxy saw a member become primary, which may be long before an agent names it.
   private func passedCheck(of member: String, replacing term: LeaderTerm, before line: Occurrence) -> Occurrence? {
     let during = Window(from: term.from, to: line.at)
-    let beat = witnesses.occurrences.last(Sign(.agentHeartbeat, if: \.isLeadersBeat), member: term.member, in: during)
+    let beat = witnesses.occurrences.last(
+      Sign(.agentHeartbeat, if: \.isLeaderHeartbeat),
+      member: term.member,
+      in: during
+    )
     let ups = checks.values.compactMap { $0[term.member]?.kind == .proxyServerDown ? $0[member] : nil }
     return ups.filter { $0.event.confirmsRole && $0.at > beat?.at ?? term.from }.min { $0.index < $1.index }
   }

@@ -58,7 +58,7 @@ extension Occurrence {
   var isFailedFailsafe: Bool { shows(.failsafeRequest) }
 
   /// Whether the error is the DCS's own, so that the agent had reached it.
-  public var isAnswerOfStore: Bool { shows(.storeAnswered) || StoreRefusal(self) != nil }
+  public var isErrorFromStore: Bool { shows(.storeAnswered) || StoreRefusal(self) != nil }
 
   /// Whether a leader steps down because it could not use the DCS.
   var isDemotionForStoreFailure: Bool {

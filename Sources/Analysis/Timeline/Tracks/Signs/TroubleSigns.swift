@@ -36,7 +36,7 @@ extension Sign {
   public static var storeDenial: Sign { Sign(.dcsUnreachable, .leaderRenewFailed, .dcsSpaceExceeded) }
   /// The DCS was reached, and answered with an error.
   public static var storeError: Sign {
-    Sign(.dcsUnreachable, .leaderRenewFailed, .dcsSpaceExceeded) { $0.isAnswerOfStore }
+    Sign(.dcsUnreachable, .leaderRenewFailed, .dcsSpaceExceeded) { $0.isErrorFromStore }
   }
   public static var slowStore: Sign { Sign(.dcsSlow) }
   /// Slow requests, and those that the DCS gave up on.
