@@ -3,16 +3,20 @@ import Model
 extension IncidentFacts {
   /// Until when the trouble may still pass as everyday noise or maintenance; nil if it cannot.
   var suspectedUntil: Instant? {
-    let end = draft.isClientsOnly ? endOfClientsGrace : endOfRestartGrace
+    // A failure right after a reload of HAProxy is blamed on that reload, although only the client shows any harm.
+    let isShownByClients = draft.disturbances.allSatisfy { $0.kind == .client || $0.kind == .proxyRestart }
+    let end = isShownByClients ? endOfClientsGrace : endOfRestartGrace
     return end.flatMap { $0 > log.lastAt ? $0 : nil }
   }
 
   private var endOfClientsGrace: Instant? {
     // The report leaves out what fails before the first use of a new cluster.
-    if tracks.startup?.contains(start) == true, tracks.clients.writesSucceeded.last(upTo: start) == nil {
+    if draft.isClientsOnly, tracks.startup?.contains(start) == true,
+      tracks.clients.writesSucceeded.last(upTo: start) == nil
+    {
       return start + ProxyTime.reconnection
     }
-    let open = draft.disturbances.filter { $0.window.to == nil }
+    let open = draft.all(.client).filter { $0.window.to == nil }
     guard let lastSuccess = open.map(\.start).min() else { return nil }
     let failures = open.flatMap(\.evidence).filter { Sign.failedWrite.fits($0) || Sign.failedConnection.fits($0) }
     let firstFailure = failures.map(\.at).min() ?? lastSuccess
