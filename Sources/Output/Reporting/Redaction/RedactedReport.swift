@@ -50,6 +50,8 @@ extension Redactor {
     let cluster = redacted.cluster.name
     guard cluster != report.cluster.name else { return redacted }
     for (index, incident) in redacted.incidents.enumerated() {
+      let nameless = Incident.identifier(cluster: nil, kind: incident.kind, startedAt: incident.startedAt)
+      if incident.id == nameless { continue }
       let id = Incident.identifier(cluster: cluster, kind: incident.kind, startedAt: incident.startedAt)
       redacted.incidents[index].id = id
     }
