@@ -11,6 +11,7 @@ struct line_source line_source_new(void) {
 void line_source_free(struct line_source source) {
   free(source.clock.pending.items);
   free(source.buffers);
+  free(source.idle.wordings);
 }
 
 void line_source_remember(struct line_source *source, int32_t head) {
@@ -247,6 +248,18 @@ __attribute__((noinline)) static size_t absorb(
   return 1;
 }
 
+/* As `absorb`, for a line in the words of one that meant nothing. Its own time is not read. */
+__attribute__((noinline)) static size_t absorb_idle(
+  struct line_run *run, struct line_source *source, const struct line_record *record, struct head_fit *fit
+) {
+  if (run->found.head >= 0 || source->has_open_record || source->awaits_reason) return 0;
+  const struct line_text line = {run->bytes + record->start, run->bytes + record->start + record->length};
+  const enum idle_line found = idle_lines_find(&source->idle, line);
+  source->recognized_lines += found == LINE_IDLE_AND_RECOGNIZED;
+  fit->time = (struct line_time){0};
+  return found != LINE_NOT_IDLE;
+}
+
 static inline void sample_clock(struct line_run *run, struct line_source *source, const struct line_record *record, struct line_time time, int64_t arrival) {
   if (clock_sampler_skip(&source->clock, time, record, arrival)) return;
   const struct clock_reading reading = {time, record->number, record->outer, arrival, record->source};
@@ -288,7 +301,8 @@ struct line_found line_run(
       continue;
     }
     run.arrival = arrival;
-    const size_t taken = absorb(&run, source, record, compiled, &fit);
+    size_t taken = absorb(&run, source, record, compiled, &fit);
+    if (taken == 0 && source->idle.is_enabled) taken = absorb_idle(&run, source, record, &fit);
     if (taken == 0) break;
     source->lines += (int64_t)taken;
     sample_clock(&run, source, record, fit.time, arrival);

@@ -18,11 +18,15 @@ public struct Classifier: ~Copyable {
   private var barePrograms: Set<Int> = []
   /// By a container's name without its numbers.
   private var exits: [String: Int] = [:]
+  /// A user's pattern may tell lines apart by their numbers, which the wording of an idle line leaves out.
+  private let mayPassOverLines: Bool
 
   public init(catalogue: ParserCatalogue, folding: RoutineFolding = .none) {
     recognizer = Recognizer(catalogue)
     events = EventBuffer(catalogue.tables, folding)
     words = ClientWords(catalogue)
+    let groups: [table_group] = catalogue.tables.items(of: catalogue.tables.lists.groups)
+    mayPassOverLines = catalogue.tables.lists.has_users_signs == 0 && groups.allSatisfy { $0.is_bundled != 0 }
   }
 
   public mutating func consume(_ batch: borrowing LineBatch, into output: inout Classified) {
@@ -48,7 +52,14 @@ public struct Classifier: ~Copyable {
           var reading = clock_reading()
           (reading.source, reading.number, reading.outer) = (record.source, record.number, record.outer)
           reading.arrival = Int64(batch.firstArrival + index)
-          consume(LineContext(text: text, reading: reading, program: Int(record.program)), found)
+          let line = LineContext(text: text, reading: reading, program: Int(record.program))
+          if mayPassOverLines, outside.indices.contains(line.source), let log = outside[line.source],
+            log.shape.isSkimmed
+          {
+            consume(line, found, ofSkimmed: log)
+          } else {
+            consume(line, found)
+          }
         }
       }
       index += 1
@@ -96,6 +107,23 @@ public struct Classifier: ~Copyable {
       tallies[source].shape = outside[source]?.shape
       events.output.tallies[source] = tallies[source]
     }
+  }
+
+  /// Reads a line of a service that is only searched for errors, and lets `line_run` pass over its like if it meant nothing.
+  private mutating func consume(_ line: LineContext, _ known: line_found, ofSkimmed log: OutsideLog) {
+    let source = line.source
+    func notices(_ classifier: borrowing Classifier) -> Int {
+      log.messages + classifier.remarks[source].notices + Int(classifier.events.sources[source].events)
+    }
+    let (before, recognized) = (notices(self), events.sources[source].recognized_lines)
+    let wasAtRest = pending[source] == nil && remarks[source].isAtRest
+    consume(line, known)
+    let isAtRest = outside[source] != nil && pending[source] == nil && remarks[source].isAtRest
+    events.sources[source].idle.is_enabled = isAtRest
+    guard wasAtRest, isAtRest, notices(self) == before, !line.text.isEmpty, !ErrorWords.occur(in: line.text.bytes.span)
+    else { return }
+    let isRecognized = events.sources[source].recognized_lines > recognized
+    idle_lines_add(&events.sources[source].idle, line.text, isRecognized)
   }
 
   /// `known` has the head and the message if `line_run` has found them.

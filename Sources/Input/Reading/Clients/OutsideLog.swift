@@ -29,6 +29,8 @@ final class OutsideLog {
   }
 
   private(set) var shape = SourceShape()
+  /// How many lines had a message of a client's parser.
+  private(set) var messages = 0
   private var held: ArraySlice<Line> = []
   private var record = Record()
   private var series: [UInt64: LineSeries] = [:]
@@ -63,6 +65,7 @@ final class OutsideLog {
 
     let parsed = recognizer.clientMessage(of: found)
     let slot = parsed ?? words.message(in: line.text, recognizer.dispatcher)
+    if slot != nil { messages += 1 }
     guard slot != nil || !shape.isSkimmed else { return [] }
     let template = LineTemplate(line.text.bytes.span, without: time?.range)
     let traits = words.traits(of: line.text, template, &recognizer.traitFinder)
