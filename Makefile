@@ -50,7 +50,11 @@ build-tests:
 	@swift build --build-tests $(DEBUG_OPTIONS)
 	@$(LINK_DEBUG_FOLDER)
 
-install: build   ## install the fast program and its manual pages under PREFIX
+# SwiftPM compiles again when a variable of the environment changes, as PREFIX or sudo does, so the files' times decide.
+install:         ## install the fast program and its manual pages under PREFIX
+	@install -d "$(DESTDIR)$(PREFIX)/bin" 2> /dev/null && test -w "$(DESTDIR)$(PREFIX)/bin" || \
+	  { echo "Cannot write to $(DESTDIR)$(PREFIX): run 'make build' and 'sudo make install', or add PREFIX=\$$HOME/.local." >&2; exit 1; }
+	@test -e $(BINARY) && test -z "$$(find Sources parsers Package.* scripts/build-release -newer $(BINARY) -print -quit)" || $(MAKE) build
 	@scripts/setup install
 	packaging/stage $(BINARY) $(DESTDIR)$(PREFIX)
 
@@ -93,6 +97,7 @@ clean:           ## remove what was built
 build: setup     ## build the optimised program, which can be copied to a server
 	@echo "Building failscope with optimisation: about 30 CPU minutes the first time."
 	@scripts/build-release
+	@touch $(BINARY)
 
 dist: build build-tests ## write a tarball, a .deb and an .rpm into dist/, and test them (DOWNLOADS=URL, MAINTAINER='NAME <ADDRESS>')
 	@scripts/setup test dist packages instructions
