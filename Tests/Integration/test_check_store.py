@@ -17,9 +17,11 @@ class Certificates(ClusterCase):
             cls.cluster.halt(n, "etcd")
             cls.cluster.on(n, f"cp -r {cls.cluster.folder}/keys {KEYS}; sed -i '/CLIENT_URLS/s/http:/https:/' /etc/default/etcd")
             cls.cluster.launch(n, "etcd", f"env $(cat /etc/default/etcd) etcd --cert-file {KEYS}/etcd.crt --key-file {KEYS}/etcd.key")
-            cls.cluster.file(n, "/etc/patroni/dcs.yml").write_text(
-                f"etcd3:\n  hosts: db1:2379,db2:2379,db3:2379\n  protocol: https\n  cacert: {KEYS}/root.crt\n")
-        super().add_members()
+        secure = {"etcd3.protocol": "https", "etcd3.cacert": f"{KEYS}/root.crt"}
+        cls.cluster.add_member(1, settings=secure)
+        cls.cluster.await_role(1, "primary")
+        cls.cluster.add_member(2, settings=secure)
+        cls.cluster.await_stream()
 
     def serve(self, name):
         self.cluster.on(3, f"cp {KEYS}/{name}.crt {KEYS}/etcd.crt")
@@ -27,7 +29,7 @@ class Certificates(ClusterCase):
     def test_an_expired_certificate_has_a_step_that_needs_no_restart(self):
         self.serve("expired")
         self.begin_period()
-        screen = " ".join(self.check(status=3).split())
+        screen = " ".join(self.check(status=2).split())
         self.assertIn("Renew the expired certificate of etcd on db3", screen)
         self.assertNotIn("network", screen)
         self.serve("valid")
