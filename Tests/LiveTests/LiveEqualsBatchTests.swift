@@ -84,7 +84,10 @@ struct LiveEqualsBatchTests {
   private func expectSame(_ live: ReportMaterial, _ batch: ReportMaterial, seed: Int) {
     #expect(live.classified.events == batch.classified.events, "seed \(seed)")
     #expect(live.classified.readings == batch.classified.readings, "seed \(seed)")
-    #expect(live.sources == batch.sources, "seed \(seed)")
+    // Only a batch lists where its files begin; a followed input has one path.
+    var sources = batch.sources
+    for index in sources.indices { sources[index].files = [] }
+    #expect(live.sources == sources, "seed \(seed)")
     #expect(live.bytes == batch.bytes, "seed \(seed)")
     #expect(live.classified.tallies.map(\.lines) == batch.classified.tallies.map(\.lines), "seed \(seed)")
     #expect(
