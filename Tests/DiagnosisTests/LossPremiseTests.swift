@@ -53,7 +53,7 @@ struct LossPremiseTests {
   }
 
   @Test func theManualHasTheSameRows() throws {
-    let manual = try String(contentsOf: Repository.root.appendingPathComponent("docs/lost-writes.md"), encoding: .utf8)
+    let manual = try String(contentsOf: Repository.root.appendingPathComponent("docs/rules.md"), encoding: .utf8)
     let rows = manual.split(separator: "\n").drop { !$0.hasPrefix("| premise |") }.dropFirst(2).prefix {
       $0.first == "|"
     }
