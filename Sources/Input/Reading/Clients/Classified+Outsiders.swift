@@ -66,13 +66,7 @@ extension Classified {
 }
 
 extension Source {
-  /// What the members of one cluster have in common: the name without its numbers and single letters.
-  fileprivate var stem: [Substring] { name.lowercased().split { !$0.isLetter }.filter { $0.count > 1 } }
-
-  private static let clusterWords = [
-    "pg", "postgres", "patroni", "spilo", "db", "node", "primary", "master", "replica", "standby", "etcd",
-    "proxy", "bouncer", "pool", "lb", "keepalived", "vip", "syslog", "messages", "kern", "dmesg", "journal",
-  ]
+  fileprivate var stem: [Substring] { ServiceName(name).stem }
 
   /// No parser reads their own logs; Patroni's lines tell whether they work.
   private static let unparsedStores = ["consul", "zoo"]
@@ -86,7 +80,6 @@ extension Source {
       return (isContainer || isOwnFile) && !stems.contains(stem) && hasRun
     }
     return (isContainer || isOwnFile) && !stems.contains(stem)
-      && (["admin", "exporter"].contains(where: name.contains)
-        || !stem.contains { Self.clusterWords.contains(where: $0.contains) })
+      && !ServiceName(name).resemblesCluster
   }
 }

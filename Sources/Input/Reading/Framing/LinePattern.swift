@@ -27,7 +27,7 @@ struct LinePattern: Hashable, Sendable {
 
   /// The prefixes of known tools, in the order in which they are tried.
   static let known = [
-    LinePattern("C_| ", .compose), LinePattern("[C]_| ", .compose), LinePattern("[C]| ", .compose),
+    compose, LinePattern("[C]_| ", .compose), LinePattern("[C]| ", .compose),
     LinePattern("[pod/P/P] ", .kubectl),
     LinePattern("T S ", .cri), LinePattern("T H I", .journaldISO), arrival, LinePattern("L ", .dockerTimestamps),
     LinePattern("U H I", .svlogd), LinePattern("U ", .svlogd), LinePattern("J H I", .journaldShort),
@@ -39,6 +39,7 @@ struct LinePattern: Hashable, Sendable {
     LinePattern("+ P › P", .stern), LinePattern("+ P > P", .stern),
   ]
 
+  static let compose = LinePattern("C_| ", .compose)
   static let arrival = LinePattern("T ", .dockerTimestamps)
 
   /// The beginnings of components' records.

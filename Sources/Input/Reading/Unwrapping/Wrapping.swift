@@ -121,6 +121,7 @@ struct Wrapping: Sendable {
     if lines.contains(where: { LineJoiner.beginsEntry(head.span, $0) }) { return true }
     // The output of psql's `\x` looks like Compose's prefixes.
     if lines.contains(where: { head.span.has("-[ RECORD ", at: $0.lowerBound, end: $0.upperBound) }) { return false }
+    if isApplicationsOutput(head.span, lines) { return true }
     var (framer, marks) = (Framer(), PasteMarks())
     marks.look(head.span, at: lines)
     let edge = lines.map(\.count).max() ?? 0
@@ -140,6 +141,18 @@ struct Wrapping: Sendable {
       }
     }
     return hidden <= records
+  }
+
+  /// Whether Compose has printed all these lines for services outside the cluster.
+  ///
+  /// What precedes a record in such a line is the service's own format, and says nothing about the cluster's lines.
+  private static func isApplicationsOutput(_ bytes: Span<UInt8>, _ lines: [Range<Int>]) -> Bool {
+    var stamps = StampReader()
+    return lines.count > 1
+      && lines.dropLast().allSatisfy { line in
+        guard let prefix = LinePattern.compose.match(bytes, LineCursor(line), &stamps) else { return false }
+        return !ServiceName(bytes.text(prefix.name)).resemblesCluster
+      }
   }
 
   /// Whether the records are followed by further columns, one of them a time.
