@@ -66,6 +66,12 @@ void idle_lines_add(struct idle_lines *lines, struct line_text line, bool is_rec
   *place_of(lines, wording) = (wording & ~(uint64_t)1) | is_recognized;
 }
 
+bool idle_lines_has(const struct idle_lines *lines, struct line_text line) {
+  if (!lines->wordings) return false;
+  const uint64_t wording = wording_of(line);
+  return (*place_of(lines, wording) | 1) == (wording | 1);
+}
+
 enum idle_line idle_lines_find(struct idle_lines *lines, struct line_text line) {
   if (!lines->wordings || lines->passed++ == MOST_PASSED) {
     lines->passed = 0;

@@ -98,6 +98,10 @@ static bool absorb_continuation(const struct line_parsers *parsers, struct line_
   const uint8_t *text = line.start;
   while (*text <= ' ') text++;
   if (source->has_open_record || *text == '{') return false;
+  if (source->idle.is_enabled && idle_lines_has(&source->idle, line)) {
+    source->recognized_lines += source->is_record_recognized;
+    return true;
+  }
   for (const int32_t *number = table_items(tables, candidates), *last = number + candidates.count; number < last; number++) {
     const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + *number;
     struct head_fit fit;
@@ -106,6 +110,7 @@ static bool absorb_continuation(const struct line_parsers *parsers, struct line_
   }
   const struct table_group *headless = (const struct table_group *)table_items(tables, tables->groups) + tables->groups.count - 1;
   if (message_find(parsers, headless, line, UINT64_MAX, UINT64_MAX) != NO_MESSAGE) return false;
+  if (source->idle.is_enabled) idle_lines_add(&source->idle, line, source->is_record_recognized);
   source->recognized_lines += source->is_record_recognized;
   return true;
 }
@@ -285,12 +290,17 @@ struct line_found line_run(
       sources[record->source].lines++, sources[record->source].recognized_lines++;
       continue;
     }
-    // Compiled heads need a line feed after the line, and no trailing blank.
-    if (bytes[end] != '\n' || bytes[end - 1] <= ' ') break;
-    __builtin_prefetch(bytes + end + 256);
-    __builtin_prefetch(bytes + end + 320);
     struct line_source *source = sources + (uint32_t)record->source;
     struct head_fit fit;
+    // Compiled heads need a line feed after the line, and no trailing blank.
+    if (!LIKELY(bytes[end] == '\n' && bytes[end - 1] > ' ')) {
+      if (!source->idle.is_enabled || !absorb_idle(&run, source, record, &fit)) break;
+      source->lines++;
+      sample_clock(&run, source, record, fit.time, arrival);
+      continue;
+    }
+    __builtin_prefetch(bytes + end + 256);
+    __builtin_prefetch(bytes + end + 320);
     const bool is_compiled = LIKELY(source->function && source->program == record->program);
     const int32_t compiled = is_compiled ? source->function(bytes + record->start, &source->minute, &fit) : HEAD_MISMATCH;
     if (LIKELY(compiled >= MESSAGE_IS_NOISE)) {

@@ -16,5 +16,7 @@ enum idle_line { LINE_NOT_IDLE, LINE_IDLE, LINE_IDLE_AND_RECOGNIZED };
 
 void idle_lines_add(struct idle_lines *lines, struct line_text line, bool is_recognized);
 
+bool idle_lines_has(const struct idle_lines *lines, struct line_text line);
+
 /* Now and then it passes an idle line on all the same, so that the source's clock is still read. */
 enum idle_line idle_lines_find(struct idle_lines *lines, struct line_text line);
