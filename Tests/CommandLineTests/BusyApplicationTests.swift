@@ -1,4 +1,5 @@
 import JSON
+import Model
 import TestSupport
 import Testing
 
@@ -6,6 +7,7 @@ import Testing
 struct BusyApplicationTests {
   private static let forms: [@Sendable (Int) -> String] = [
     { "GET /api/users/\($0) 200 \($0 % 97).5 ms" },
+    { "GET /api/items/\($0) took \($0 % 97) ms " },
     { #"{"level":"info","msg":"request completed","trace":"\#(String($0 &* 2_654_435_761, radix: 16))"}"# },
     { #"192.0.2.\#($0 % 200) - - "GET /health HTTP/1.1" 200 \#($0) "-" "Mozilla/5.0 (X11; Linux x86_64) and so on""# },
   ]
@@ -21,6 +23,48 @@ struct BusyApplicationTests {
     for place in places.suffix(1) { #expect(events.contains("app:\(place + 1)")) }
     let report = JSONValue(parsing: try failscope("analyze --json", input: .text(log)).output.utf8)
     #expect(report?["input"]?["lines"]?.integer == lines.count)
+  }
+
+  /// One request's lines, given its time and its number.
+  private static let requests: [@Sendable (String, Int) -> [String]] = [
+    { time, number in
+      [
+        "\(time) Started POST /api/orders/\(number) for the user with the usual browser",
+        "\(time) Processing by OrdersController as JSON with these parameters",
+        "\(time) Completed 200 OK in \(number % 90)ms (Views: 0.3ms | ActiveRecord: 1.2ms)",
+      ]
+    },
+    { time, number in ["[\(time): INFO/MainProcess] Task shop.resize[\(number)] received"] },
+    { time, number in ["[\(time)] \(number % 3 == 0 ? "POST" : "GET") /cart 200", "\(time) \(number)"] },
+    { time, number in ["[web] \(time): served request \(number)"] },
+    { _, number in [#"web.1 {"level":"info","msg":"served request \#(number)"}"#] },
+  ]
+
+  @Test("The incident is that of the cluster's lines alone", arguments: 0..<requests.count)
+  func story(form: Int) throws {
+    let cluster = try Repository.text("samples/seed-failover/compose.log")
+    let end = Instant(milliseconds: 1_754_863_081_000)
+    let requests = (0..<6000).flatMap { number in
+      let time = (end - Double(6000 - number) * 0.2).rfc3339.dropLast().replacing("T", with: " ")
+      return Self.requests[form](time.replacing(".", with: ",").description, number)
+    }
+    func summary(of log: String) throws -> [String?] {
+      let report = JSONValue(parsing: try failscope("analyze --json", input: .text(log)).output.utf8)
+      let members = report?["input"]?["sources"]?.elements?.compactMap { $0["member"]?.string } ?? []
+      return [report?["verdict"]?["headline"]?.string] + members.sorted()
+    }
+    #expect(try summary(of: requests.map { "app-1      | \($0)\n" }.joined() + cluster) == summary(of: cluster))
+  }
+
+  @Test("A fast probe is read to its end", arguments: [[], ["connecting to the shop", "reading the newest row back"]])
+  func probe(otherLines: [String]) throws {
+    let start = Instant(milliseconds: 1_754_863_081_000)
+    let lines = (0..<6000).flatMap { number in
+      (otherLines + ["inserted order \(number) into the table of orders"]).map {
+        "probe | \((start + Double(number) * 0.1).rfc3339) \($0)\n"
+      }
+    }
+    #expect(try failscope("events", input: .text(lines.joined())).output.contains("inserted order 5999"))
   }
 
   @Test("A server that starts in the same container is read")

@@ -35,16 +35,12 @@ final class OutsideLog {
   private var record = Record()
   private var series: [UInt64: LineSeries] = [:]
   private var (errors, failures) = (AttemptCounter(), AttemptCounter())
-  /// Lines in the words of a driver or of psql.
-  private var answers = 0
   /// Lines in its own words about a connection that failed.
   private var refusedConnections = 0
   private var isFailing = false
   private var lastResumed: Int64 = 0
-  private var review: (lines: Int, words: Int, since: Int64?) = (0, 0, nil)
+  private var trial = ProbeTrial()
 
-  /// After so many lines, a source that is no steady probe is searched only for errors.
-  static let trial = 5000
   private static let mostSeries = 16
   /// Fewer lines may be a quotation.
   private static let proof = 3
@@ -83,8 +79,13 @@ final class OutsideLog {
     }
     if next != nil, next?.slot != parsed { next?.text = PaddedText(line.text.bytes.prefix(2048)) }
     if let next, next.text != nil || shape.isClient { held.append(next) }
-    if held.count > Self.trial / 2 { held.removeFirst() }
-    if !shape.isSkimmed { count(template, at: line.reading.time) }
+    if held.count > ProbeTrial.length / 2 { held.removeFirst() }
+    if !shape.isSkimmed {
+      let hasFailed = traits[.saysFailure] != nil || record.hasFailed
+      let hasWritten = traits[.saysSuccess] != nil && traits[.saysWrite] != nil
+      trial.count(template, at: line.reading.time, saying: hasFailed ? .failed : hasWritten ? .written : nil)
+      if trial.isOver { endTrial() }
+    }
     return shape.isClient ? exchange(&held, with: []) : []
   }
 
@@ -113,8 +114,8 @@ final class OutsideLog {
     guard kind.isClientFailure else {
       guard kind == .clientWriteSucceeded || kind == .clientReadSucceeded else { return line.reading }
       defer { endAttempt() }
-      answers += 1
-      shape.isClient = shape.isClient || answers >= Self.proof
+      trial.answers += 1
+      shape.isClient = shape.isClient || trial.answers >= Self.proof
       return dated(line)
     }
     if record.firstError == template.words { record = Record(number: record.number) }
@@ -129,10 +130,10 @@ final class OutsideLog {
       return nil
     }
     // A server's or an agent's own log has these words, too.
-    if !isQuoted { answers += 1 }
+    if !isQuoted { trial.answers += 1 }
     isFailing = true
     let isOwn = !isQuoted && record.stamp != nil && [nil, .client].contains(record.role)
-    shape.isClient = shape.isClient || isOwn || answers >= Self.proof
+    shape.isClient = shape.isClient || isOwn || trial.answers >= Self.proof
     return reading
   }
 
@@ -189,21 +190,12 @@ final class OutsideLog {
     (errors, failures) = (AttemptCounter(), AttemptCounter())
   }
 
-  private func count(_ template: LineTemplate, at time: Int64?) {
-    review = (review.lines + 1, review.words + template.wordCount, review.since ?? time)
-    guard review.lines >= Self.trial, time != nil || review.lines >= Self.trial * 2 else { return }
-    // An application's requests are as steady as a probe's attempts, but more and wordier.
-    let pause: Int64 = shape.isClient || review.words <= review.lines * 4 ? 8 : 200
-    let isSlow = abs((time ?? 0) - (review.since ?? 0)) > Int64(review.lines) * pause
-    let isProbe = series.values.contains {
-      ($0.isWorded || shape.isClient) && $0.recent.lines * 10 >= review.lines
-        && $0.recent.pauses * 20 <= $0.recent.lines
-    }
-    // During a long outage a probe has no successes.
-    shape.isSkimmed = !(isSlow && isProbe) && answers * 50 < review.lines
+  /// From now on, a source that is no probe is searched only for errors.
+  private func endTrial() {
+    shape.isSkimmed = !trial.showsProbe(with: series.values, isClient: shape.isClient)
     if shape.isSkimmed { held = [] }
     for key in series.keys { series[key]?.recent = (0, 0) }
-    (review, answers) = ((0, 0, nil), 0)
+    trial = ProbeTrial()
   }
 }
 
