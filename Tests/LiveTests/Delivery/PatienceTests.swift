@@ -100,6 +100,22 @@ struct PatienceTests {
     #expect(34...43 ~= page)
   }
 
+  @Test(
+    "An outage stays open while the client that saw it hangs, and ends when the client writes",
+    arguments: [false, true]
+  )
+  func hangingClient(resumes: Bool) {
+    var log = CalmLog(seconds: 400, hasClient: true)
+    log.silence("probe", during: 95..<(resumes ? 300 : 400))
+    log.add("[ERROR] Insert failed: server closed the connection unexpectedly", to: "probe", at: 100.5)
+    var run = LiveRun { $0.pause = 0 }
+    for second in stride(from: 0, to: log.seconds, by: 5) {
+      run.feed(log.bytes(in: second..<second + 5), thenWait: 5)
+      if 110..<300 ~= second { #expect(run.analysis.state.open.count == 1, "at \(second)") }
+    }
+    #expect(run.analysis.state.open.isEmpty == resumes)
+  }
+
   @Test("A standby pages only if it stays down")
   func standby() {
     var (restarted, stopped) = (Shop(), Shop())

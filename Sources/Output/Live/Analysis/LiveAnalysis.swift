@@ -250,9 +250,10 @@ public struct LiveAnalysis: ~Copyable {
       uniquingKeysWith: { first, _ in first }
     )
     state.report = report
+    let undecided = outagesLeftOpen(by: report)
     state.outlook = outcome.outlook
     state.report?.input.warnings = warnings + report.input.warnings
-    let messages = corrections(outcome) + incidentChanges(outcome)
+    let messages = corrections(outcome) + incidentChanges(outcome, undecided: undecided)
     state.passDuration = outcome.duration
     state.unrecognizedLines = report.input.lines - report.input.recognisedLines
     state.latest = clock.latest
@@ -264,8 +265,21 @@ public struct LiveAnalysis: ~Copyable {
     return messages
   }
 
+  /// The ids of the open outages that a report leaves out without knowing the status; mere suspicions do not count.
+  ///
+  /// A withdrawal resolves the alert. A client that hangs after its first failure disproves nothing.
+  private func outagesLeftOpen(by report: Report) -> Set<String> {
+    guard report.verdict.status == .unknown, let now = report.input.lastAt else { return [] }
+    let outages = state.open.map(\.incident).filter { incident in
+      guard let outage = incident.impact.writeOutage, outage.to == nil else { return false }
+      let wasConfirmed = (state.outlook?.suspicions[incident.id] ?? now) <= now
+      return wasConfirmed && !report.incidents.contains { $0.id == incident.id }
+    }
+    return Set(outages.map(\.id))
+  }
+
   /// Empty until a resumed run has caught up: with only some of its lines, an incident would seem withdrawn or open.
-  private mutating func incidentChanges(_ outcome: AnalysisPass.Outcome) -> [LiveMessage] {
+  private mutating func incidentChanges(_ outcome: AnalysisPass.Outcome, undecided: Set<String>) -> [LiveMessage] {
     guard unplaced == nil else { return [] }
     switch replay {
     case .running: return []
@@ -275,10 +289,11 @@ public struct LiveAnalysis: ~Copyable {
     case .catchingUp, nil: replay = nil
     }
     let report = outcome.result.report
-    watchStatus(of: report, openTrouble: outcome.outlook?.openTrouble)
+    // An outage that stays open has its alert, and needs no second one.
+    watchStatus(of: report, openTrouble: undecided.isEmpty ? outcome.outlook?.openTrouble : nil)
     let own = [statusWatch.incident].compactMap(\.self)
     tracker.remove { $0.isOfStatus && $0.status == .resolved && $0.id != own.first?.id }
-    return tracker.update(with: report.incidents + own, settledBefore: history.boundary)
+    return tracker.update(with: report.incidents + own, settledBefore: history.boundary, undecided: undecided)
   }
 
   private mutating func watchStatus(of report: Report, openTrouble: OpenTrouble?) {

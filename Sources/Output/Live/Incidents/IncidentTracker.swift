@@ -11,8 +11,11 @@ struct IncidentTracker: Sendable {
 
   /// Compares the incidents of a new report with the earlier ones, and returns the changes in order.
   ///
-  /// Incidents that began before `boundary` have lost their events, so they only match by id.
-  mutating func update(with reported: [Incident], settledBefore boundary: Instant) -> [LiveMessage] {
+  /// Incidents that began before `boundary` have lost their events, so they only match by id. `undecided` has the ids
+  /// of the incidents that stay open although the report may lack them.
+  mutating func update(with reported: [Incident], settledBefore boundary: Instant, undecided: Set<String> = [])
+    -> [LiveMessage]
+  {
     var messages = revive(among: reported)
     let matches = matches(for: reported)
     let missing = Set(incidents.indices).subtracting(matches.compactMap { $0 })
@@ -20,7 +23,13 @@ struct IncidentTracker: Sendable {
       messages += matches[position].map { revise($0, with: incident) } ?? open(incident)
     }
     for index in missing.sorted() where !incidents[index].isWithdrawn && !isDone(index) {
-      messages += withdraw(index, in: reported, matches)
+      let lost = incidents[index].incident
+      let successor = zip(reported, matches).first { $0.0.risk == nil && Self.overlap(lost, $0.0) }
+      if successor == nil, undecided.contains(lost.id), lost.startedAt >= boundary { continue }
+      messages += withdraw(
+        index,
+        for: successor.map { incident, match in match.map { incidents[$0].id } ?? incident.id }
+      )
     }
     for index in incidents.indices where incidents[index].incident.startedAt < boundary {
       incidents[index].isArchived = true
@@ -122,9 +131,8 @@ struct IncidentTracker: Sendable {
     return phases + [.incident(IncidentNotice(action: action, incident: incidents[index]))]
   }
 
-  private mutating func withdraw(_ index: Int, in reported: [Incident], _ matches: [Int?]) -> [LiveMessage] {
-    let successor = zip(reported, matches).first { $0.0.risk == nil && Self.overlap(incidents[index].incident, $0.0) }
-    incidents[index].mergedInto = successor.map { incident, match in match.map { incidents[$0].id } ?? incident.id }
+  private mutating func withdraw(_ index: Int, for successor: String?) -> [LiveMessage] {
+    incidents[index].mergedInto = successor
     incidents[index].isWithdrawn = true
     incidents[index].isClosed = true
     incidents[index].revision += 1
