@@ -17,8 +17,10 @@ struct FutureLines {
   let times: [Time?]
 
   /// The new times of these lines, between their neighbours.
+  ///
+  /// The lines before any of a second source may be one container's past, which Compose prints in one piece.
   var corrections: [(index: Int, time: Time)] {
-    range.compactMap { index in
+    range.drop { table.marks[$0].source == table.marks[range.lowerBound].source }.compactMap { index in
       guard let time = times[index], isSuspect(time, at: index), let after = witness(against: time, after: index)
       else { return nil }
       let before = index > range.lowerBound ? times[index - 1]?.earliest : nil
