@@ -33,6 +33,21 @@ __attribute__((noinline)) static bool finish_record(
   return true;
 }
 
+/* Whether a text with a `T` behind ten bytes may begin with a collector's time: one with many digits, or before a record. */
+__attribute__((noinline)) static bool may_have_collectors_time(const uint8_t *text, const uint8_t *end) {
+  if (end - text < 20 || text[4] != '-') return false;
+  if (digit_count(text + 20) > 6) return true;
+  const uint8_t *next = memchr(text + 19, ' ', (size_t)(end - text - 19));
+  if (!next++) return true;
+  if (*next != '[') return is_digit(*next) || *next == '<' || *next == '{' || *next == '+' || *next == '-';
+  if (is_digit(next[1])) return true;
+  // HAProxy's lines begin with `[WARNING]  (8)`.
+  next = memchr(next, ']', (size_t)(end - next));
+  if (!next++) return false;
+  while (next < end && is_blank(*next)) next++;
+  return *next == '(';
+}
+
 /* Writes the line's record; false if it has another framing. */
 __attribute__((always_inline)) static inline bool try_framing(
   const struct cached_framing *entry, const struct framing_row *rows, uint8_t *bytes, struct line_range line, int64_t number,
@@ -45,7 +60,7 @@ __attribute__((always_inline)) static inline bool try_framing(
   *record = (struct line_record){start, end - start, entry->source, entry->program, number, entry->midnight};
   if (!LIKELY(entry->midnight.kind == TIME_NONE)) return finish_record(entry, rows + entry->row, bytes, line, record);
   // Syslog's `#011` needs decoding, and `--timestamps` puts a time after the name.
-  return LIKELY(bytes[start] != '#') && (LIKELY(bytes[(size_t)start + 10] != 'T') || start + 10 >= end);
+  return LIKELY(bytes[start] != '#') && (LIKELY(bytes[(size_t)start + 10] != 'T') || !may_have_collectors_time(bytes + start, bytes + end));
 }
 
 size_t strip_framing(

@@ -22,6 +22,8 @@ import Testing
     "2025-08-10 21:57:21,333 INFO: no action.", "2025-08-10 21:57:22.185 UTC [1] LOG:  promoted", "[21:57:22] WRITE",
     "[3-1] LOG:  numbered", "#011continued", "\u{FEFF}marked", "container die 4f2a", "stdout F inside", "",
     "2025-08-10T21:57:43.742913446Z timed", #"with \"quotes\""#, #"one","other":"two"#,
+    "2025-08-10T21:57:43.742Z  INFO own time", "2025-08-10T21:57:43Z [info] own time",
+    "2025-08-10T21:57:43.742Z [WARNING]  (8) : behind a time", "2025-08-10T21:57:43Z 2025-08-10 21:57:43,740 INFO: too",
   ]
 
   private static func line(_ framing: String, _ random: inout Generator) -> String {

@@ -89,7 +89,8 @@ extension FramedLine {
     case .svlogd, .journaldJSON, .journaldExport: return nil
     default:
       // A time with fewer digits, and without a host or a stream after it, may be the component's.
-      let isSure = outer == nil ? nameKind != .host : nameKind == .host || framing == .cri || fractionDigits > 6
+      let isBeforeHost = nameKind == .host && time.lowerBound < name.lowerBound
+      let isSure = outer == nil ? nameKind != .host : isBeforeHost || framing == .cri || fractionDigits > 6
       return isSure && goesOn == false && bytes[payload.lowerBound - 1] == .blank ? payload.upperBound : nil
     }
   }
