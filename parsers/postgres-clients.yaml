@@ -135,16 +135,18 @@ messages:
   # --- Connections --------------------------------------------------------------------------------------------------
   - id: pool_empty
     meaning: 'An application timed out waiting for a connection from its own pool: the database is slow or unreachable, or the pool is too small.'
-    versions: HikariCP, Npgsql, SQLAlchemy
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>Connection is not available, request timed out after \d+ ?ms|The connection pool has been exhausted|QueuePool limit of size \d+ overflow \d+ reached, connection timed out)'
+    versions: HikariCP, Npgsql, SQLAlchemy, psycopg 3
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>Connection is not available, request timed out after \d+ ?ms|The connection pool has been exhausted|QueuePool limit of size \d+ overflow \d+ reached, connection timed out|PoolTimeout: couldn.t get a connection after [\d.]+ sec)'
     contains:
       - 'Connection is not available, request timed out '
       - 'The connection pool has been exhausted'
       - 'QueuePool limit of size '
+      - 'PoolTimeout: couldn'
     event: client.connect_failed
     examples:
       - {line: '2025-08-10 21:57:31,204 ERROR [pool-1-thread-3] shop.OrderStore - HikariPool-1 - Connection is not available, request timed out after 30000ms (total=10, active=10, idle=0, waiting=4)', fields: {error: 'Connection is not available, request timed out after 30000ms'}}
       - {line: '2025-08-10 21:57:31,204 - shop.orders - ERROR - QueuePool limit of size 5 overflow 10 reached, connection timed out, timeout 30.00', fields: {error: 'QueuePool limit of size 5 overflow 10 reached, connection timed out'}}
+      - {line: "21:57:31 psycopg_pool.PoolTimeout: couldn't get a connection after 30.00 sec", fields: {error: "PoolTimeout: couldn't get a connection after 30.00 sec"}}
   - id: pool_check_failed
     meaning: An application's pool found one of its idle connections closed and replaces it; no statement failed.
     versions: HikariCP
@@ -286,8 +288,8 @@ messages:
 
   - id: driver_failed
     meaning: An application's driver could not reach PostgreSQL, or lost its connection.
-    versions: psycopg 3, asyncpg, pg8000, pgx, ruby-pg, PDO, Prisma, Postgrex, sysbench
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>connection timeout expired|consuming input failed|the connection is (?:lost|closed)|unexpected connection_lost\(\) call|Connect call failed \(.[\w.:]{1,45}., (?:5[04]\d\d|6432)\)|failed to receive message: [\w /]{1,40}|PG::(?:ConnectionBad|UnableToSend)|SQLSTATE\[0800\d\]|SQLSTATE 57P0[123]|Can.t reach database server|Postgrex\.Protocol [^\n]{1,60}(?:failed to connect|disconnected)|PQexec\w*\(\) failed|pg8000\.exceptions\.InterfaceError|psycopg2?\.OperationalError|Connection terminated due to connection timeout|server conn crashed\?|Connection attempt timed out)'
+    versions: psycopg 3, asyncpg, pg8000, pgx, ruby-pg, PDO, Prisma, Postgrex, Postgres.js, SQLx, sysbench
+    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>connection timeout expired|consuming input failed|the connection is (?:lost|closed)|unexpected connection_lost\(\) call|Connect call failed \(.[\w.:]{1,45}., (?:5[04]\d\d|6432)\)|failed to receive message: [\w /]{1,40}|PG::(?:ConnectionBad|UnableToSend)|SQLSTATE\[0800\d\]|SQLSTATE 57P0[123]|Can.t reach database server|Postgrex\.Protocol [^\n]{1,60}(?:failed to connect|disconnected)|PQexec\w*\(\) failed|pg8000\.exceptions\.InterfaceError|psycopg2?\.OperationalError|Connection terminated due to connection timeout|server conn crashed\?|Connection attempt timed out|write CONNECTION_CLOSED|error communicating with database)'
     contains:
       - 'connection timeout expired'
       - 'consuming input failed'
@@ -307,11 +309,15 @@ messages:
       - 'Connection terminated due to'
       - 'server conn crashed'
       - 'Connection attempt timed out'
+      - 'write CONNECTION_CLOSED'
+      - 'error communicating with database'
     event: client.connect_failed
     examples:
       - {line: '21:57:31 psycopg.errors.ConnectionTimeout: connection timeout expired', fields: {error: connection timeout expired}}
       - {line: '21:57:31 PG::ConnectionBad: PQsocket() can not get socket descriptor', fields: {error: 'PG::ConnectionBad'}}
       - {line: '21:57:31 FATAL: PQexecPrepared() failed: 7', fields: {error: PQexecPrepared() failed}}
+      - {line: '21:57:31 Error: write CONNECTION_CLOSED haproxy:5000', fields: {error: write CONNECTION_CLOSED}}
+      - {line: '21:57:31 error communicating with database: Connection reset by peer (os error 104)', fields: {error: error communicating with database}}
     near_misses:
       - '21:57:31 sqlite3.OperationalError: database is locked'
       - "21:57:31 Connect call failed ('10.0.0.4', 6379)"
