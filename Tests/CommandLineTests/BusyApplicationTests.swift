@@ -67,6 +67,46 @@ struct BusyApplicationTests {
     #expect(try failscope("events", input: .text(lines.joined())).output.contains("inserted order 5999"))
   }
 
+  private static let refusal = "psycopg2.OperationalError: server closed the connection unexpectedly"
+
+  private static func status(of log: String) throws -> String? {
+    JSONValue(parsing: try failscope("analyze --json", input: .text(log)).output.utf8)?["verdict"]?["status"]?.string
+  }
+
+  /// A minute of a cluster that has just started.
+  private static let cluster =
+    "pg1 | 2026-05-12 10:00:00.000 UTC [1] LOG:  database system is ready to accept connections\n"
+    + (1..<60).map { second in
+      let time = "2026-05-12 10:00:\(second < 10 ? "0" : "")\(second)"
+      return """
+        pg1 | \(time),100 INFO: no action. I am (pg1), the leader with the lock
+        pg2 | \(time),200 INFO: no action. I am (pg2), a secondary, and following a leader (pg1)
+
+        """
+    }.joined()
+
+  @Test("An application's last error keeps its time, wherever Compose prints it")
+  func lastError() throws {
+    let error = "app | 2026-05-12 10:00:59,000 ERROR \(Self.refusal)\n"
+    #expect(try Self.status(of: error + Self.cluster) == Self.status(of: Self.cluster + error))
+    #expect(try failscope("events", input: .text(error + Self.cluster)).output.contains("10:00:59.000Z  app"))
+  }
+
+  @Test("Errors without times rule out an all-clear until the requests go on", arguments: [0, 1000])
+  func untimedErrors(laterRequests: Int) throws {
+    let request = "app | GET /api/cart 200 3 ms\n"
+    let errors = String(repeating: "app | \(Self.refusal)\n", count: 8)
+    let log = String(repeating: request, count: 12_000) + errors + String(repeating: request, count: laterRequests)
+    #expect(try Self.status(of: log + Self.cluster) == (laterRequests == 0 ? "unknown" : "healthy"))
+  }
+
+  @Test("The first errors count, also in the form of Patroni's lines")
+  func firstErrors() throws {
+    let errors = [10, 20, 30].map { "app | 2026-05-12 10:00:\($0),000 ERROR: \(Self.refusal)\n" }.joined()
+    let events = try failscope("events", input: .text(Self.cluster + errors)).output
+    #expect(events.ranges(of: "client.connect_failed").count == 3)
+  }
+
   @Test("A server that starts in the same container is read")
   func server() throws {
     let lines = (0..<12_000).map { "db | " + Self.forms[0]($0) + "\n" }.joined()

@@ -8,6 +8,8 @@ extension Classified {
     var writer: String
     var text: String
     var outer: Stamp?
+    /// A client's first errors are held back, and their events follow the remarks on the same lines.
+    var isRemark = false
   }
 
   /// Without the lines that an earlier save of the same service has, too, as after `>>` or beside an extract.
@@ -22,7 +24,8 @@ extension Classified {
     for (position, event) in events.enumerated() {
       // A line with its own date is the same line with and without a collector's time.
       let outer = event.stamp?.missing == .nothing ? nil : event.outer
-      let line = ResavedLine(writer: Self.writer(event.source, in: sources), text: event.text, outer: outer)
+      let writer = Self.writer(event.source, in: sources)
+      let line = ResavedLine(writer: writer, text: event.text, outer: outer, isRemark: event.kind == .remark)
       if starts.contains(position) { save[line.writer] = position }
       var count = counts[line] ?? (0, 0, 0)
       if count.save != save[line.writer] ?? 0 { count = (max(count.earlier, count.now), 0, save[line.writer] ?? 0) }

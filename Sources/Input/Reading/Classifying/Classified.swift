@@ -67,6 +67,8 @@ public struct SourceShape: Sendable {
   /// Whether most of it was searched only for errors.
   var isSkimmed = false
   var timedLines = 0
+  /// How many lines the source had up to its latest error of a driver.
+  var linesToLastError = 0
   /// What its lines other than failures say.
   var words: Set<Trait> = []
 }

@@ -277,7 +277,9 @@ public struct Classifier: ~Copyable {
       return false
     }
     if !events.sources[source].is_watched { log.resume(after: events.sources[source].clock.latest) }
+    let messages = log.messages
     let attempts = log.read(whole, found, &words, &recognizer)
+    if log.messages > messages { log.noteError(afterLines: Int(events.sources[source].lines)) }
     self.words = words
     // C code finds the errors of drivers only behind the heads of their own component.
     let isMissed = role == .client && found.component != words.component

@@ -2,6 +2,9 @@ import Algorithms
 public import Model
 
 extension Classified {
+  /// The lines that may follow a driver's error as part of its record.
+  private static let longestTrace = 200
+
   /// Reduces each client without a parser to its attempts, and each other service to nothing.
   ///
   /// `given` is what the user says of sources by their names.
@@ -47,6 +50,7 @@ extension Classified {
         let attempts = ClientAttempts(own, shape: shape, name: name, given: said, &finder)
         guard let found = attempts.outsider, found.use != .unrelated || isAside else { continue }
         outsider = found
+        outsider.endsInErrors = shape.isSkimmed && tallies[index].lines - shape.linesToLastError <= Self.longestTrace
         kept += commands + (outsider.use == .unrelated ? [] : attempts.kept.map(\.ofClient))
       }
       sources[index].outsider = outsider

@@ -89,6 +89,9 @@ final class OutsideLog {
     return shape.isClient ? exchange(&held, with: []) : []
   }
 
+  /// `lines` is the number of the source's lines so far, which includes those that C code has read.
+  func noteError(afterLines lines: Int) { shape.linesToLastError = lines }
+
   /// For records that C code has read while the source was only skimmed.
   func resume(after latest: clock_reading) {
     guard let stamp = Stamp(latest.own), latest.number > lastResumed else { return }

@@ -214,7 +214,8 @@ struct ClientTest {
     let events = lines.map(\.event)
     let lastSuccess = events.filter { !$0.kind.isClientFailure }.map(\.arrival).max()
     // A client that logs only errors may have recovered unseen if a primary, a proxy or a pooler came back.
-    guard let worked = lastSuccess ?? (stops.showsReturn ? nil : Int.min) else { return nil }
+    let mayHaveRecovered = stops.showsReturn && !outsider.endsInErrors
+    guard let worked = lastSuccess ?? (mayHaveRecovered ? nil : Int.min) else { return nil }
     // A session that a failover ends does not reconnect, whereas each run of psql is a new attempt.
     let later = events.filter { $0.arrival > worked }
     let retries = later.count { $0.kind != .clientWriteFailed || $0.reason == .readOnly }
