@@ -1,3 +1,5 @@
+import Model
+
 /// Finds lines with a later time than those that arrived after them.
 ///
 /// This shows that a clock is ahead, even if it wrote only one line. A clock that is behind cannot be found this way,
@@ -18,9 +20,10 @@ struct FutureLines {
 
   /// The new times of these lines, between their neighbours.
   ///
-  /// The lines before any of a second source may be one container's past, which Compose prints in one piece.
+  /// An application's lines at the start may be its past, which Compose prints in one piece. Moved back, its last errors
+  /// would seem to be over.
   var corrections: [(index: Int, time: Time)] {
-    range.drop { table.marks[$0].source == table.marks[range.lowerBound].source }.compactMap { index in
+    range.drop { table.sources[table.marks[$0].source].outsider != nil }.compactMap { index in
       guard let time = times[index], isSuspect(time, at: index), let after = witness(against: time, after: index)
       else { return nil }
       let before = index > range.lowerBound ? times[index - 1]?.earliest : nil
