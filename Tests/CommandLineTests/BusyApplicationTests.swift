@@ -56,6 +56,19 @@ struct BusyApplicationTests {
     #expect(try summary(of: requests.map { "app-1      | \($0)\n" }.joined() + cluster) == summary(of: cluster))
   }
 
+  @Test("Lines without a time are dated as in the cluster's log alone", arguments: ["ordinary-stack", "switchover"])
+  func untimedLines(sample: String) throws {
+    let cluster = try Repository.text("samples/\(sample)/compose.log")
+    func times(in log: String) throws -> [String] {
+      let events = try failscope("events --format ndjson", input: .text(log)).output.split(separator: "\n")
+      return events.compactMap { JSONValue(parsing: $0.utf8)?["at"]?.string }
+    }
+    let requests = String(repeating: "shop-1 | GET /items/7 200\n", count: 10)
+    let alone = try times(in: cluster)
+    #expect(alone.count > 100)
+    #expect(try times(in: cluster.replacing("\n", with: "\n" + requests)) == alone)
+  }
+
   @Test("A fast probe is read to its end", arguments: [[], ["connecting to the shop", "reading the newest row back"]])
   func probe(otherLines: [String]) throws {
     let start = Instant(milliseconds: 1_754_863_081_000)

@@ -152,9 +152,7 @@ extension Placement {
     return nearest.flatMap { times[$0]?.at }
   }
 
-  private func distance(_ one: Int, _ other: Int) -> Int {
-    abs(table.marks[one].arrival - table.marks[other].arrival)
-  }
+  private func distance(_ one: Int, _ other: Int) -> Int { abs(ranks[one] - ranks[other]) }
 
   private func saysTheSame(_ one: Int, _ other: Int) -> Bool {
     guard let first = table.marks[one].event, let second = table.marks[other].event, distance(one, other) <= 20 else {

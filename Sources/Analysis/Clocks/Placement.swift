@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Gives every mark a time: its own, or one between its neighbours.
@@ -10,6 +11,10 @@ struct Placement {
   let table: ClockTable
   let events: [Event]
   let isOrdered: [Bool]
+  /// For each mark, the number of the cluster's and its clients' marks before it.
+  ///
+  /// Line numbers are no measure of nearness, because an application may write any number of lines in between.
+  let ranks: [Int]
   var times: [Time?]
   /// The marks that have an order within their source, and no time.
   var unplaced: Set<Int> = []
@@ -18,6 +23,10 @@ struct Placement {
     table = corrected.evidence.table
     self.events = events
     isOrdered = corrected.evidence.isOrdered
+    ranks = table.marks.reductions(0) { [table] count, mark in
+      let isOfApplication = table.sources[mark.source].outsider != nil && mark.event == nil
+      return isOfApplication ? count : count + 1
+    }
     times = corrected.own.indices.map { index in
       corrected.own[index]
         ?? corrected.outer(at: index).map { Time(at: $0.at, earliest: $0.earliest - Self.slack, latest: $0.latest) }
