@@ -9,10 +9,11 @@ class Certificates(ClusterCase):
     def add_members(cls):
         new = "openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
         sign = "openssl x509 -req -in etcd.csr -CA root.crt -CAkey root.key -copy_extensions copy"
+        # Newer versions of OpenSSL refuse a negative lifetime. A lifetime of 0 days ends before the cluster has started.
         cls.cluster.shell(f"""set -e; mkdir keys; cd keys
             {new} -x509 -subj /CN=root -keyout root.key -out root.crt
             {new} -subj /CN=etcd -addext subjectAltName=DNS:db1,DNS:db2,DNS:db3,IP:192.0.2.1,IP:192.0.2.2,IP:192.0.2.3 -keyout etcd.key -out etcd.csr
-            {sign} -out valid.crt; {sign} -days -1 -out expired.crt; cp valid.crt etcd.crt""")
+            {sign} -out valid.crt; {sign} -days 0 -out expired.crt; cp valid.crt etcd.crt""")
         for n in cls.cluster.hosts:
             cls.cluster.halt(n, "etcd")
             cls.cluster.on(n, f"cp -r {cls.cluster.folder}/keys {KEYS}; sed -i '/CLIENT_URLS/s/http:/https:/' /etc/default/etcd")
