@@ -15,7 +15,7 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py) Examples/f
 PYTHON = lab Sources/Remote/Probing/Inside/Scripts Tests/Integration Tests/WAL packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms bench bench-live endure stages forms floods instructions lint format golden snapshot pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms drivers bench bench-live endure stages forms floods instructions lint format golden snapshot pictures clean
 
 help:
 	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
@@ -154,6 +154,10 @@ heal: build      ## break stacks on a Docker engine, do what the screens say, an
 
 alarms: build    ## watch a cluster through everyday noise and lasting troubles, and fail on a missing or extra alert (root; MINUTES=20)
 	lab/lab alarms $(if $(MINUTES),--noise $(MINUTES))
+
+drivers:         ## record anew how ten database drivers word their failures, into Tests/DiagnosisTests/Drivers (root)
+	@scripts/setup drivers
+	lab/lab drivers -o Tests/DiagnosisTests/Drivers
 
 e2e: build       ## play the fixed cases of chaos and heal: ten scenarios, the steps of docs/lab.md, and the advice beyond the first screen (root; RUNS=FOLDER)
 	lab/lab chaos -o $(or $(RUNS),.build/e2e) --scenarios

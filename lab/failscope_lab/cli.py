@@ -10,6 +10,7 @@ from pathlib import Path
 from . import cluster as clusters
 from . import archives, chaos, control, drill, everyday, faults, forms, managers, programs, recorder, scenario, scoreboard, stacks
 from .alarms import shift, troubles
+from .drivers import recording as driver_recording
 from .heal import cures, engine, seeds, stops, tour, trial
 from .heal.container_site import ContainerSite
 from .heal.host_site import HostSite
@@ -78,6 +79,9 @@ def parser():
     add_heal(commands)
     add_losses(commands)
     add_alarms(commands)
+    drivers = commands.add_parser("drivers", help="record how ten database drivers and their pools word their failures")
+    drivers.add_argument("-o", "--output", default=".build/drivers", type=Path, metavar="FOLDER", help="default: %(default)s")
+    drivers.set_defaults(run=run_drivers)
     form = commands.add_parser("form", help="write a recording in another form")
     form.add_argument("form", choices=sorted(forms.FORMS))
     form.add_argument("recording", metavar="FOLDER")
@@ -165,6 +169,11 @@ def run_alarms(arguments: argparse.Namespace) -> int:
     install_what_is_missing({Options().patroni})
     times = shift.Times(arguments.noise * 60, arguments.alert_within, arguments.end_within, arguments.hold)
     return shift.run(failscope, arguments.name, arguments.troubles, times, arguments.output)
+
+
+def run_drivers(arguments: argparse.Namespace) -> int:
+    require_root()
+    return driver_recording.record(arguments.output)
 
 
 def catalogue():

@@ -1,0 +1,1 @@
+"""Records how real database drivers and pools word their failures."""
