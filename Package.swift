@@ -175,7 +175,7 @@ let package = Package(
     tests(of: "CByteScan"),
     tests(of: "Clocks"),
     tests(of: "Configuration"),
-    tests(of: "Diagnosis", with: ["Analyzer", "Reporting"], exclude: ["Scenarios"]),
+    tests(of: "Diagnosis", with: ["Analyzer", "Reporting"], exclude: ["Drivers", "Scenarios"]),
     tests(of: "FailscopeKit", with: ["Headlines", "failscope"]),
     tests(of: "JSON", with: ["Model"]),
     tests(of: "Hashing"),

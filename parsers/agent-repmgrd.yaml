@@ -17,6 +17,7 @@ messages:
     versions: "5.0-5.5"
     origin: repmgrd-physical.c
     pattern: '(?<error>\d+ \(of \d+\) child nodes are connected, but at least \d+ child nodes required)'
+    contains: ' child nodes are connected'
     event: fault.other
     examples:
       - {line: '[2025-08-10 21:57:43] [NOTICE] 0 (of 1) child nodes are connected, but at least 1 child nodes required', fields: {error: '0 (of 1) child nodes are connected, but at least 1 child nodes required'}}

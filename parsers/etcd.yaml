@@ -942,6 +942,7 @@ messages:
     versions: "3.3-3.6"
     origin: server/embed/config_logging.go
     pattern: '(?:rejected connection from "[^"]+" \(error ")?(?<error>(?:remote error: )?tls: [^"]{0,200}(?:certificate|unknown (?:certificate )?authority)[^"]{0,200}|(?:keys: )?[^"]{0,60}x509: [^"]{1,200})'
+    contains: ['tls: ', 'x509: ']
     event: fault.other
     set: {reason: certificate}
     examples:

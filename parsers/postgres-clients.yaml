@@ -68,7 +68,7 @@ messages:
   - id: write_refused
     meaning: A write reached a read-only server, such as a standby or a primary that has just been demoted.
     versions: all
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>cannot execute [^\n]{2,40}? in a read-only transaction|cannot set transaction read-write mode during recovery|session is read-only|server is in hot standby mode)'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>cannot execute [^\n]{2,40}? in a read-only transaction|cannot set transaction read-write mode during recovery|session is read-only|server is in hot standby mode)'
     contains:
       - ' in a read-only transaction'
       - 'cannot set transaction read-write mode during '
@@ -87,6 +87,17 @@ messages:
     near_misses:
       - '2025-08-10 21:57:54.204 UTC [33] ERROR:  cannot execute INSERT in a read-only transaction'
       - '2025-08-10 21:57:31,204 ERROR [pool-1-thread-3] shop.OrderStore - Order not saved'
+  - id: write_refused_by_code
+    meaning: A write reached a read-only server, such as a standby or a primary that has just been demoted.
+    versions: all
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>(?i:sql ?state)\W{1,4}25006\b|(?<=\): )25006: [^\n]{1,120})'
+    contains: '25006'
+    event: client.write_failed
+    set: {reason: read_only}
+    examples:
+      - {line: '2025-08-10 21:57:54.204 WARN SqlExceptionHelper : SQL Error: 0, SQLState: 25006', fields: {error: 'SQLState: 25006', reason: read_only}}
+    near_misses:
+      - '2025-08-10 21:57:54.204 INFO shipped order 25006'
   - id: write_succeeded
     meaning: A client's write was committed.
     versions: all
@@ -115,7 +126,7 @@ messages:
   - id: answered_by_standby
     meaning: A standby answered a client's query.
     versions: all
-    pattern: '(?<address>(?:10\.0|10\.1|10\.2|10\.3|10\.4|10\.5|10\.6|10\.7|10\.8|10\.9|172\.|192\.168)[\d.]{3,11}|(?:24|25)\d(?:\.\d{1,3}){3})(?:/32)? *\| *t$'
+    pattern: '(?<address>(?:10\.0|10\.1|10\.2|10\.3|10\.4|10\.5|10\.6|10\.7|10\.8|10\.9|172\.|192\.168|240\.)[\d.]{3,11})(?:/32)? *\| *t$'
     event: client.read_succeeded
     examples:
       - {line: '21:57:22.119 10.0.3.12 | t', fields: {address: 10.0.3.12}}
@@ -123,7 +134,7 @@ messages:
   - id: answered
     meaning: The server at this address answered a client's statement.
     versions: all
-    pattern: '(?<address>(?:10\.0|10\.1|10\.2|10\.3|10\.4|10\.5|10\.6|10\.7|10\.8|10\.9|172\.|192\.168)[\d.]{3,11}|(?:24|25)\d(?:\.\d{1,3}){3})(?:/32)?(?: *\| *f)?$'
+    pattern: '(?<address>(?:10\.0|10\.1|10\.2|10\.3|10\.4|10\.5|10\.6|10\.7|10\.8|10\.9|172\.|192\.168|240\.)[\d.]{3,11})(?:/32)?(?: *\| *f)?$'
     event: client.succeeded
     examples:
       - {line: '21:57:22.119 192.168.100.10', fields: {address: 192.168.100.10}}
@@ -136,12 +147,12 @@ messages:
   - id: pool_empty
     meaning: 'An application timed out waiting for a connection from its own pool: the database is slow or unreachable, or the pool is too small.'
     versions: HikariCP, Npgsql, SQLAlchemy, psycopg 3
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>Connection is not available, request timed out after \d+ ?ms|The connection pool has been exhausted|QueuePool limit of size \d+ overflow \d+ reached, connection timed out|PoolTimeout: couldn.t get a connection after [\d.]+ sec)'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>Connection is not available, request timed out after \d+ ?ms|The connection pool has been exhausted|QueuePool limit of size \d+ overflow \d+ reached, connection timed out|(?:PoolTimeout: )?couldn.t get a connection after [\d.]+ sec)'
     contains:
       - 'Connection is not available, request timed out '
       - 'The connection pool has been exhausted'
       - 'QueuePool limit of size '
-      - 'PoolTimeout: couldn'
+      - 't get a connection after '
     event: client.connect_failed
     examples:
       - {line: '2025-08-10 21:57:31,204 ERROR [pool-1-thread-3] shop.OrderStore - HikariPool-1 - Connection is not available, request timed out after 30000ms (total=10, active=10, idle=0, waiting=4)', fields: {error: 'Connection is not available, request timed out after 30000ms'}}
@@ -150,14 +161,14 @@ messages:
   - id: pool_check_failed
     meaning: An application's pool found one of its idle connections closed and replaces it; no statement failed.
     versions: HikariCP
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?Failed to validate connection '
+    pattern: '(?:[^\n]*?[^\w\n])??Failed to validate connection '
     contains: 'Failed to validate connection '
     examples:
       - {line: '2025-08-10 21:57:31.204 [exec-1] WARN com.zaxxer.hikari.pool.PoolBase - HikariPool-1 - Failed to validate connection org.postgresql.jdbc.PgConnection@1f2e (This connection has been closed.). Possibly consider using a shorter maxLifetime value.'}
   - id: not_ready
     meaning: PostgreSQL rejected a client because it is starting, shutting down or recovering.
     versions: all
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>the database system is (?:starting up|shutting down|in recovery mode|not (?:yet )?accepting connections))'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>the database system is (?:starting up|shutting down|in recovery mode|not (?:yet )?accepting connections))'
     contains: 'the database system is '
     event: client.connect_failed
     examples:
@@ -169,7 +180,7 @@ messages:
   - id: too_many
     meaning: PostgreSQL or PgBouncer has no connection left for this client.
     versions: all
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>sorry, too many clients already|remaining connection slots are reserved for [\w -]{1,60}|no more connections allowed \(max_client_conn\)|query_wait_timeout)'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>sorry, too many clients already|remaining connection slots are reserved for [\w -]{1,60}|no more connections allowed \(max_client_conn\)|query_wait_timeout)'
     contains:
       - 'sorry, too many clients already'
       - 'remaining connection slots are reserved for '
@@ -195,9 +206,10 @@ messages:
   - id: connect_failed
     meaning: A client could not connect to the database.
     versions: libpq
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>connection to server (?:at|on) [^\n]{1,120}? failed: [^\n]{1,200}|could not connect to server: [^\n]{1,120}|could not translate host name [\\"]{1,3}[^"\n]{1,255}"{1,2} to address: [^\n"]{1,80}|failed to resolve host \S{1,255}: \[Errno [^\n"]{1,80})'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>connection to server (?:at|on) [^\n]{1,120}? failed: [^\n]{1,200}|(?<=error connecting in .pool-\d.: )connection (?:failed|is bad): [^\n]{1,200}|could not connect to server: [^\n]{1,120}|could not translate host name [\\"]{1,3}[^"\n]{1,255}"{1,2} to address: [^\n"]{1,80}|failed to resolve host \S{1,255}: \[Errno [^\n"]{1,80})'
     contains:
       - 'failed to resolve host '
+      - 'error connecting in '
       - 'connection to server at '
       - 'connection to server on '
       - 'could not connect to server: '
@@ -212,7 +224,7 @@ messages:
   - id: connect_failed_library
     meaning: An application could not connect to the database.
     versions: JDBC, pgx, Npgsql, node-postgres
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>Connection to [\w.:\[\]-]{1,255}:\d+ refused(?=\. Check that the hostname)|(?<=PSQLException: )Connection to [\w.:\[\]-]{1,255}:\d+ refused|Connection to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432) refused|The connection attempt failed|failed to connect to `[^`\n]{1,300}`: [^\n"]{1,200}|(?<=0x80004005\): |NpgsqlException: )Failed to connect to [\w.:\[\]-]{1,255}:\d+|Failed to connect to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432)(?!\d)|connect (?:ECONNREFUSED|ETIMEDOUT|EHOSTUNREACH) [\w.:]{1,45}:(?!567[12]|5601)(?:5\d\d\d|6432)(?!\d)|dial tcp [\w.:\[\]-]{1,255}:(?:5432|5433|5000|6432): [^\n"]{1,120})'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>Connection to [\w.:\[\]-]{1,255}:\d+ refused(?=\. Check that the hostname)|(?<=PSQLException: )Connection to [\w.:\[\]-]{1,255}:\d+ refused|Connection to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432) refused|The connection attempt failed|failed to connect to `[^`\n]{1,300}`: [^\n"]{1,200}|(?<=0x80004005\): |NpgsqlException: )Failed to connect to [\w.:\[\]-]{1,255}:\d+|Failed to connect to [\w.:\[\]-]{1,255}:(?:5[04]\d\d|6432)(?!\d)|connect (?:ECONNREFUSED|ETIMEDOUT|EHOSTUNREACH) [\w.:]{1,45}:(?!567[12]|5601)(?:5\d\d\d|6432)(?!\d)|dial tcp [\w.:\[\]-]{1,255}:(?:5432|5433|5000|6432): [^\n"]{1,120})'
     contains:
       - 'Connection to '
       - 'The connection attempt failed'
@@ -239,7 +251,7 @@ messages:
   - id: no_primary
     meaning: An application found no primary among the hosts that it knows, or its pooler reached no server.
     versions: JDBC, Npgsql, PgBouncer
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>Could not find a server with specified targetServerType: (?:primary|master)|No suitable host was found|pgbouncer cannot connect to server|server login has been failing)'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>Could not find a server with specified targetServerType: (?:primary|master)|No suitable host was found|pgbouncer cannot connect to server|server login has been failing)'
     contains:
       - 'a server with specified targetServerType: '
       - 'No suitable host was found'
@@ -254,7 +266,7 @@ messages:
   - id: connection_lost
     meaning: 'A client lost its database connection: PostgreSQL stopped, crashed or was demoted, or a proxy or the network dropped it.'
     versions: all
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>server closed the connection unexpectedly|terminating connection (?:due|because)[^\n"(]{1,80}[^\n"( ]|SSL connection has been closed unexpectedly|SSL SYSCALL error: [^\n"]{1,80}|could not receive data from server: [^\n"]{1,80}|connection to server was lost|no connection to the server|This connection has been closed|An I/O error occurred while sending to the backend|Exception while reading from stream|Connection terminated unexpectedly|connection was closed in the middle of operation|driver: bad connection|conn closed$|InterfaceError: connection already closed|OperationalError: the connection is closed)'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>server closed the connection unexpectedly|terminating connection (?:due|because)[^\n"(]{1,80}[^\n"( ]|SSL connection has been closed unexpectedly|SSL SYSCALL error: [^\n"]{1,80}|could not receive data from server: [^\n"]{1,80}|connection to server was lost|no connection to the server|This connection has been closed|An I/O error occurred while sending to the backend|Exception while reading from stream|Connection terminated unexpectedly|connection was closed in the middle of operation|driver: bad connection|conn closed$|InterfaceError: connection already closed|OperationalError: the connection is closed)'
     contains:
       - 'server closed the connection unexpectedly'
       - 'terminating connection due'
@@ -289,7 +301,7 @@ messages:
   - id: driver_failed
     meaning: An application's driver could not reach PostgreSQL, or lost its connection.
     versions: psycopg 3, asyncpg, pg8000, pgx, ruby-pg, PDO, Prisma, Postgrex, Postgres.js, SQLx, sysbench
-    pattern: '(?:[^\n]{0,1000}?[^\w\n])?(?<error>connection timeout expired|consuming input failed|the connection is (?:lost|closed)|unexpected connection_lost\(\) call|Connect call failed \(.[\w.:]{1,45}., (?:5[04]\d\d|6432)\)|failed to receive message: [\w /]{1,40}|PG::(?:ConnectionBad|UnableToSend)|SQLSTATE\[0800\d\]|SQLSTATE 57P0[123]|Can.t reach database server|Postgrex\.Protocol [^\n]{1,60}(?:failed to connect|disconnected)|PQexec\w*\(\) failed|pg8000\.exceptions\.InterfaceError|psycopg2?\.OperationalError|Connection terminated due to connection timeout|server conn crashed\?|Connection attempt timed out|write CONNECTION_CLOSED|error communicating with database)'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>connection timeout expired|consuming input failed|the connection is (?:lost|closed)|unexpected connection_lost\(\) call|Connect call failed \(.[\w.:]{1,45}., (?:5[04]\d\d|6432)\)|failed to receive message: [\w /]{1,40}|PG::(?:ConnectionBad|UnableToSend)|(?:SQLSTATE|sqlstate)\W{1,4}08[0P]0\d\]?|the underlying connection is closed|_base\.InterfaceError: connection is closed|Can.t reach database server|Postgrex\.Protocol [^\n]{1,60}(?:failed to connect|disconnected)|PQexec\w*\(\) failed|pg8000\.exceptions\.InterfaceError|psycopg2?\.OperationalError|Connection terminated due to connection timeout|server conn crashed\?|Connection attempt timed out|write CONNECTION_CLOSED|error communicating with database)'
     contains:
       - 'connection timeout expired'
       - 'consuming input failed'
@@ -299,8 +311,9 @@ messages:
       - 'failed to receive message: '
       - 'PG::ConnectionBad'
       - 'PG::UnableToSend'
-      - 'SQLSTATE[0800'
-      - 'SQLSTATE 57P0'
+      - 'SQLSTATE'
+      - 'sqlstate'
+      - ' connection is closed'
       - 't reach database server'
       - 'Postgrex.Protocol '
       - '() failed'
@@ -322,7 +335,7 @@ messages:
       - '21:57:31 sqlite3.OperationalError: database is locked'
       - "21:57:31 Connect call failed ('10.0.0.4', 6379)"
 
-  # --- Attempts in a client's own words, which client-words.yaml finds in longer lines, too -----------------------------
+  # --- Attempts in a client's own words, which the traits find in longer lines, too -------------------------------------
   - id: succeeded
     meaning: An attempt of a client worked.
     versions: all
@@ -339,6 +352,14 @@ messages:
     event: client.failed
     examples:
       - {line: '21:57:31 FAIL'}
+  - id: unreached
+    meaning: A client could not connect to the database, or the server turned it away.
+    versions: all
+    heads: [clock]
+    pattern: 'NO CONNECTION$'
+    event: client.connect_failed
+    examples:
+      - {line: '21:57:31 NO CONNECTION'}
 
   # --- Lines of their own, below the record of an application ----------------------------------------------------------
   - id: exception_refused

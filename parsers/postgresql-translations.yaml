@@ -2336,6 +2336,7 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     versions: '13-18'
     origin: src/backend/po/zh_CN.po
     pattern: '(?:数据库系统于 |在)(?<time>[0-9A-Za-z:.+/ -]{8,64})(?: 在恢复期间关闭|，数据库在恢复中关闭)$'
+    contains: ['在恢复期间关闭', '数据库在恢复中关闭']
     event: server.was_shut_down
     set: {role: replica}
     examples:

@@ -300,37 +300,22 @@ traits:
     examples: ['invalid page in block 7 of relation base/5/1']
     near_misses: ['invalid input syntax for type integer']
   - trait: login_refused
-    events: [client.write_failed, client.connect_failed, pooler.login_failed]
+    events: [pooler.login_failed]
     field: error
     pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *(?:\w+ authentication failed|role "[^"]*" (?:does not exist|is not permitted)|no pg_hba\.conf entry)'
     examples: ['FATAL:  password authentication failed for user "shop"']
     near_misses: ['server login has been failing']
   - trait: statement_canceled
-    events: [client.write_failed, client.connect_failed]
-    field: error
-    pattern: '(?i)^(?:connection to server.{0,250}? failed: )?(?:fatal:|error:)? *canceling statement'
+    events: [client.write_failed, client.connect_failed, client.failed]
+    pattern: 'canceling statement(?! due to lock timeout)'
+    contains: ['canceling statement']
     examples: ['canceling statement due to statement timeout']
     near_misses: ['query_wait_timeout']
-  - trait: statement_error
-    events: [client.write_failed, client.read_failed, client.connect_failed, client.failed]
-    pattern: 'deadlock detected|could not serialize access|duplicate key value|violates |syntax error at|due to lock timeout|value too long for|invalid input syntax|division by zero|due to idle-in-transaction timeout'
-    examples: ['deadlock detected']
-    near_misses: ['server closed the connection unexpectedly']
   - trait: own_limit
     events: [client.write_failed, client.connect_failed]
     pattern: 'too many connections for (?:role|database) '
     examples: ['FATAL:  too many connections for role "shop"']
     near_misses: ['sorry, too many clients already']
-  - trait: missing_database
-    events: [client.write_failed, client.connect_failed]
-    pattern: 'FATAL: +database "[^"]*" does not exist'
-    examples: ['FATAL:  database "shop" does not exist']
-    near_misses: ['FATAL:  the database system is starting up']
-  - trait: connection_error
-    events: [client.failed]
-    pattern: '(?i)connection refused|no route to host|connection timed out|dial tcp .*timeout'
-    examples: ['write failed: dial tcp 192.0.2.7:5000: connect: connection refused']
-    near_misses: ['write failed']
   - trait: connection_error
     events: [client.write_failed, client.connect_failed]
     field: error

@@ -105,12 +105,12 @@ struct BusyApplicationTests {
     #expect(try failscope("events", input: .text(error + Self.cluster)).output.contains("10:00:59.000Z  app"))
   }
 
-  @Test("Errors without times rule out an all-clear until the requests go on", arguments: [0, 1000])
+  @Test("Errors without times rule out an all-clear, whatever other lines follow", arguments: [0, 1000])
   func untimedErrors(laterRequests: Int) throws {
     let request = "app | GET /api/cart 200 3 ms\n"
     let errors = String(repeating: "app | \(Self.refusal)\n", count: 8)
     let log = String(repeating: request, count: 12_000) + errors + String(repeating: request, count: laterRequests)
-    #expect(try Self.status(of: log + Self.cluster) == (laterRequests == 0 ? "unknown" : "healthy"))
+    #expect(try Self.status(of: log + Self.cluster) == "unknown")
   }
 
   @Test("The first errors count, also in the form of Patroni's lines")

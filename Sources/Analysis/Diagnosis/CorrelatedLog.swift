@@ -66,7 +66,7 @@ public struct CorrelatedLog: Sendable, ReadsObservations {
     findings =
       found + stages.reservations(in: grounds, besides: found, facts, of: cluster)
       + stages.lostCommits(besides: incidents)
-      + [ClientNotes(observations: observations, writes: writes).past(besides: facts)].compactMap(\.self)
+      + ClientNotes(observations: observations, writes: writes).all(besides: facts)
     troubles = stages.troubles(in: lines, besides: incidents, findings, risks)
     (coverage, missingLogs) = stages.coverage(by: summaries, of: incidents, facts)
   }

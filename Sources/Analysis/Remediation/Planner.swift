@@ -22,7 +22,12 @@ package struct Planner {
     lines: NotableLines
   ) {
     let end = log.grounds.end
-    let isClientOverdue = if case .overdueClient = end?.doubt { end?.present == nil } else { false }
+    let isClientOverdue =
+      switch end?.doubt {
+      case .overdueClient: end?.present == nil
+      case .obstacle: end?.present == nil && log.silences.isClientOverdue
+      default: false
+      }
     areClientsInDoubt = log.grounds.failingClient != nil || isClientOverdue
     let left = earlier.filter { $0.incident.status != .resolved }.map { open in
       var outlook = IncidentOutlook(open)

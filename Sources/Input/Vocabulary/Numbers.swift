@@ -250,3 +250,92 @@ extension Field {
     }
   }
 }
+
+extension Trait {
+  /// The index in `allCases`, for lookup tables.
+  public var number: Int {
+    switch self {
+    case .renewsLock: 0
+    case .taskStarts: 1
+    case .taskRestarts: 2
+    case .taskDemotes: 3
+    case .taskHandsOver: 4
+    case .standbyCluster: 5
+    case .failsafeRequest: 6
+    case .hostAnswered: 7
+    case .watchdogRequired: 8
+    case .statedTTL: 9
+    case .statedLoopWait: 10
+    case .statedRetryTimeout: 11
+    case .copyTargetNotEmpty: 12
+    case .storeFull: 13
+    case .storeKeyFile: 14
+    case .storeAPI: 15
+    case .storeEncryption: 16
+    case .storeRights: 17
+    case .storeAnswered: 18
+    case .storeDiskFull: 19
+    case .storeFileMissing: 20
+    case .storeMessage: 21
+    case .dcsOwnID: 22
+    case .dcsUnknownHost: 23
+    case .dcsSilentHost: 24
+    case .mentionsEtcd: 25
+    case .mentionsConsul: 26
+    case .mentionsZookeeper: 27
+    case .mentionsKubernetes: 28
+    case .timedOut: 29
+    case .portInUse: 30
+    case .fileUnusable: 31
+    case .controlFileUnreadable: 32
+    case .ownLimit: 33
+    case .logicalSlot: 34
+    case .replicationLogin: 35
+    case .missingRole: 36
+    case .lockedRole: 37
+    case .portClosed: 38
+    case .rewindRefused: 39
+    case .dataDirectoryMode: 40
+    case .wholeConnectionString: 41
+    case .connectTimeout: 42
+    case .outOfTransactionIDs: 43
+    case .outOfMemory: 44
+    case .outOfDescriptors: 45
+    case .outOfConnections: 46
+    case .outOfSpace: 47
+    case .storageFailed: 48
+    case .dataDamaged: 49
+    case .loginRefused: 50
+    case .statementCanceled: 51
+    case .statementError: 52
+    case .sessionEnded: 53
+    case .serverUnavailable: 54
+    case .poolTimeout: 55
+    case .namesHost: 56
+    case .namesPort: 57
+    case .connectionError: 58
+    case .saysFailure: 59
+    case .saysSuccess: 60
+    case .saysWrite: 61
+    case .saysRead: 62
+    case .writeWorked: 63
+    case .goodTotal: 64
+    case .namesPostgres: 65
+    case .namesOtherMatter: 66
+    case .namesDriver: 67
+    case .namesAgent: 68
+    case .ownReport: 69
+    case .checkUnconnected: 70
+    case .checkRefused: 71
+    case .checkForbidden: 72
+    case .checkAsked: 73
+    case .checkDenied: 74
+    case .missingDatabase: 75
+    case .serviceUnit: 76
+    case .supervised: 77
+    case .removableDrive: 78
+    case .spilo: 79
+    case .namespace: 80
+    }
+  }
+}

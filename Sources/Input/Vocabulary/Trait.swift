@@ -113,12 +113,22 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   case storageFailed = "storage_failed"
   /// One of its files is damaged.
   case dataDamaged = "data_damaged"
-  /// It refused the login.
+  /// It refused the login; the value is its words.
   case loginRefused = "login_refused"
   /// It canceled the statement.
   case statementCanceled = "statement_canceled"
-  /// The error is about the statement, which only a working server can answer.
+  /// It answered a statement with an error, or ended the session on purpose; the value is its words.
   case statementError = "statement_error"
+  /// It ended the session on purpose, so that the driver finds the connection closed.
+  case sessionEnded = "session_ended"
+  /// It, or its pooler, says that it takes no writes now; this overrules the three traits above.
+  case serverUnavailable = "server_unavailable"
+  /// The client's own pool had no connection for it, and does not say why.
+  case poolTimeout = "pool_timeout"
+  /// The value is the host that the client tried to reach.
+  case namesHost = "names_host"
+  /// The value is the port that the client tried to reach.
+  case namesPort = "names_port"
   /// The error may have arisen on the way, or because the server was not ready.
   case connectionError = "connection_error"
 
@@ -134,7 +144,7 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   /// The line sums up many attempts; the value is the number or the rate of those that worked.
   case goodTotal = "good_total"
   case namesPostgres = "names_postgres"
-  /// The line is about a cache, a queue, another database, monitoring or a mistake in a statement.
+  /// The line is about a cache, a queue, another database or monitoring.
   case namesOtherMatter = "names_other_matter"
   /// The line names a driver or psql, so the server's words in it are a client's error.
   case namesDriver = "names_driver"
@@ -170,4 +180,14 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   case spilo
   /// The value is the namespace of a request to Kubernetes.
   case namespace
+}
+
+extension Trait {
+  /// Whether it is sought in a whole line, and not only near its beginning: a logger may print a request before its error.
+  public var mayStandAnywhere: Bool {
+    switch self {
+    case .loginRefused, .statementError, .sessionEnded, .serverUnavailable, .poolTimeout, .namesHost, .namesPort: true
+    default: false
+    }
+  }
 }

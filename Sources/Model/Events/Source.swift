@@ -63,8 +63,6 @@ public struct Outsider: Hashable, Sendable {
   package var speaksPostgres = false
   /// Whether the user has said what it is.
   package var isGiven = false
-  /// Whether it logs much, and has logged next to nothing since its last error.
-  package var endsInErrors = false
 
   public init(_ use: ClientUse, isTied: Bool) {
     self.use = use

@@ -11,7 +11,6 @@ struct line_source line_source_new(void) {
 void line_source_free(struct line_source source) {
   free(source.clock.pending.items);
   free(source.buffers);
-  free(source.idle.wordings);
 }
 
 void line_source_remember(struct line_source *source, int32_t head) {
@@ -98,10 +97,6 @@ static bool absorb_continuation(const struct line_parsers *parsers, struct line_
   const uint8_t *text = line.start;
   while (*text <= ' ') text++;
   if (source->has_open_record || *text == '{') return false;
-  if (source->idle.is_enabled && idle_lines_has(&source->idle, line)) {
-    source->recognized_lines += source->is_record_recognized;
-    return true;
-  }
   for (const int32_t *number = table_items(tables, candidates), *last = number + candidates.count; number < last; number++) {
     const struct table_head *head = (const struct table_head *)table_items(tables, tables->heads) + *number;
     struct head_fit fit;
@@ -110,7 +105,6 @@ static bool absorb_continuation(const struct line_parsers *parsers, struct line_
   }
   const struct table_group *headless = (const struct table_group *)table_items(tables, tables->groups) + tables->groups.count - 1;
   if (message_find(parsers, headless, line, UINT64_MAX, UINT64_MAX) != NO_MESSAGE) return false;
-  if (source->idle.is_enabled) idle_lines_add(&source->idle, line, source->is_record_recognized);
   source->recognized_lines += source->is_record_recognized;
   return true;
 }
@@ -253,18 +247,6 @@ __attribute__((noinline)) static size_t absorb(
   return 1;
 }
 
-/* As `absorb`, for a line in the words of one that meant nothing. Its own time is not read. */
-__attribute__((noinline)) static size_t absorb_idle(
-  struct line_run *run, struct line_source *source, const struct line_record *record, struct head_fit *fit
-) {
-  if (run->found.head >= 0 || source->has_open_record || source->awaits_reason) return 0;
-  const struct line_text line = {run->bytes + record->start, run->bytes + record->start + record->length};
-  const enum idle_line found = idle_lines_find(&source->idle, line);
-  source->recognized_lines += found == LINE_IDLE_AND_RECOGNIZED;
-  fit->time = (struct line_time){0};
-  return found != LINE_NOT_IDLE;
-}
-
 static inline void sample_clock(struct line_run *run, struct line_source *source, const struct line_record *record, struct line_time time, int64_t arrival) {
   if (clock_sampler_skip(&source->clock, time, record, arrival)) return;
   const struct clock_reading reading = {time, record->number, record->outer, arrival, record->source};
@@ -293,12 +275,7 @@ struct line_found line_run(
     struct line_source *source = sources + (uint32_t)record->source;
     struct head_fit fit;
     // Compiled heads need a line feed after the line, and no trailing blank.
-    if (!LIKELY(bytes[end] == '\n' && bytes[end - 1] > ' ')) {
-      if (!source->idle.is_enabled || !absorb_idle(&run, source, record, &fit)) break;
-      source->lines++;
-      sample_clock(&run, source, record, fit.time, arrival);
-      continue;
-    }
+    if (!LIKELY(bytes[end] == '\n' && bytes[end - 1] > ' ')) break;
     __builtin_prefetch(bytes + end + 256);
     __builtin_prefetch(bytes + end + 320);
     const bool is_compiled = LIKELY(source->function && source->program == record->program);
@@ -311,8 +288,7 @@ struct line_found line_run(
       continue;
     }
     run.arrival = arrival;
-    size_t taken = absorb(&run, source, record, compiled, &fit);
-    if (taken == 0 && source->idle.is_enabled) taken = absorb_idle(&run, source, record, &fit);
+    const size_t taken = absorb(&run, source, record, compiled, &fit);
     if (taken == 0) break;
     source->lines += (int64_t)taken;
     sample_clock(&run, source, record, fit.time, arrival);

@@ -8,13 +8,13 @@ struct ClientNotes: ReadsObservations {
   /// A clause that can follow "but".
   func question(about failures: [Occurrence]) -> Finding? {
     guard let first = failures.first, let last = failures.last else { return nil }
-    let until = tracks.goesOn(failures) ? "the end of the log" : last.at.timeOfDay
+    let until = tracks.keepsFailing(failures) ? "the end of the log" : last.at.timeOfDay
     let when = first.at == last.at ? "at" : "from \(first.at.timeOfDay) to"
     let writers = tracks.clients.writesSucceeded.within(Window(from: first.at, to: last.at)).map(\.source)
     let context =
       if tracks.shows(.answeredClient, last) {
         "with an error that the server answered"
-      } else if let other = writers.first(where: { $0 != last.source }) {
+      } else if let other = writers.first(where: { $0 != last.source }) ?? tracks.witness(at: last.at) {
         "while \(log.name(of: other)) wrote"
       } else {
         "and no line of the cluster explains all of that"
@@ -23,8 +23,44 @@ struct ClientNotes: ReadsObservations {
     return Finding(.openQuestion, by: [tracks.evidence(last)], clause)
   }
 
+  /// What the reader should know of clients, although it changes no status.
+  func all(besides incidents: [IncidentFacts]) -> [Finding] {
+    silences.silentProbes.prefix(Self.mostProbes).map(silence)
+      + [past(besides: incidents), otherHost].compactMap(\.self)
+  }
+
+  private static let mostProbes: Int = 3
+
+  /// A probe that hangs logs nothing, and neither does one that was stopped.
+  private func silence(of probe: SteadyWriter) -> Finding {
+    let name: String = log.name(of: probe.lastWrite.source)
+    let summary = "The client \(name) wrote regularly, and has logged nothing since \(time(probe.lastWriteAt))."
+    return note(summary + " It hangs or was stopped.", by: tracks.lastWrite(of: probe))
+  }
+
+  /// The host may be an alias of the cluster, which only the reader knows.
+  private var otherHost: Finding? {
+    guard let last = writes.elsewhere.last(where: writes.isUnended)?.last,
+      let host = writes.elsewhere.last(where: writes.isUnended)?.lazy.compactMap({ $0.value(of: .namesHost) }).last
+    else { return nil }
+    let name: String = log.name(of: last.source)
+    let summary = "The client \(name) cannot reach \(host), which no log shows as a part of this cluster."
+    return note(summary + " If it is one, add `--client \(name)=writes`.", by: tracks.evidence(last))
+  }
+
+  private func note(_ summary: String, by line: Evidence) -> Finding {
+    var note = Finding(.openQuestion, by: [line], summary)
+    (note.severity, note.over) = (.warning, true)
+    return note
+  }
+
+  private func time(_ instant: Instant) -> String {
+    instant.hasDay && log.lastAt.rfc3339.prefix(10) != instant.rfc3339.prefix(10)
+      ? instant.dateAndTime : instant.timeOfDay
+  }
+
   /// The last failures that are over and lie in no incident; they change no status.
-  func past(besides incidents: [IncidentFacts]) -> Finding? {
+  private func past(besides incidents: [IncidentFacts]) -> Finding? {
     let abandoned = writes.outages.last?.client?.failures.last
     let run = writes.unexplained.last { run in
       guard let last = run.last, last != abandoned, !writes.isUnended(run) else { return false }

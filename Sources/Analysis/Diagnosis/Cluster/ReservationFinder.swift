@@ -112,7 +112,7 @@ struct ReservationFinder: ReadsObservations {
 
   /// A client whose failures prove no outage, and reach the end of the log.
   var failingClient: Finding? {
-    let lasting = writes.unexplained.last { end.present == nil ? writes.isUnended($0) : tracks.goesOn($0) }
+    let lasting = writes.unexplained.last { end.present == nil ? writes.isUnended($0) : tracks.keepsFailing($0) }
     guard var question = lasting.flatMap(notes.question) else {
       guard end.present == nil, let line = conditions.untimedClientFailure else { return nil }
       return Finding(

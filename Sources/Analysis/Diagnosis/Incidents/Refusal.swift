@@ -73,7 +73,10 @@ public struct Refusal: Hashable, Sendable {
 
   private static func reason(of failure: Occurrence, isLeaderReadOnly: Bool) -> Reason? {
     if failure.reason == .readOnly { return isLeaderReadOnly ? .readOnly : nil }
+    // "FATAL: the database system is starting up" refuses a login, too, but is no fault of the login.
+    let reasons = Self.reasons.filter { $0.key != .loginRefused || failure.isRefusedLogin }
     if let known = reasons.first(where: { failure.shows($0.key) }) { return known.value }
+    if failure.isAnswerOfServer { return .other }
     return failure[.error] == nil || failure.shows(.connectionError) ? nil : .other
   }
 
@@ -117,7 +120,7 @@ public struct Refusal: Hashable, Sendable {
   }
 
   var explanation: String {
-    let error = lines.first?[.error]?.prefix(200) ?? ""
+    let error = (lines.first?[.error] ?? lines.first?.answerOfServer)?.prefix(200) ?? ""
     return switch reason {
     case .transactionIDs: "PostgreSQL had used up its transaction IDs, as old tables had not been vacuumed."
     case .memory: "PostgreSQL ran out of memory: \(error)."
@@ -162,6 +165,6 @@ extension IncidentFacts {
   package var areClientsAnswered: Bool {
     let failures = draft.all(.client).flatMap(\.evidence).filter { tracks.shows(.failedWrite, $0) }
     return draft.isClientsOnly && !failures.isEmpty
-      && failures.allSatisfy { !$0.shows(.connectionError) && ($0.shows(.namesPostgres) || $0.isStatementError) }
+      && failures.allSatisfy { $0.isAnswerOfServer || !$0.shows(.connectionError) && $0.shows(.namesPostgres) }
   }
 }

@@ -40,7 +40,7 @@ extension Conditions {
       tracks.poolers.serverConnected.last.map({ $0.index < last.index }) ?? true
     else { return nil }
     let database = last[.database].map { " of the database \($0)" } ?? ""
-    return "\(log.name(of: last.source)) could not connect to the server\(database) until \(last.at.timeOfDay)"
+    return "\(log.name(of: last.source)) still could not connect to the server\(database) at \(last.at.timeOfDay)"
   }
 
   /// The failed attempts of the only pooler since it last reached a server, if they go on in all of its pools.
@@ -67,7 +67,7 @@ extension Conditions {
       $0.role == .pooler && $0[.host].flatMap(log.directory.canonical) ?? leader == leader
     }
     guard let last = lastOfPooler(failures), tracks.goesOn(failures), let host = last[.host] else { return nil }
-    return "\(log.name(of: last.source)) could not resolve \(host.prefix(200)) until \(last.at.timeOfDay)"
+    return "\(log.name(of: last.source)) still could not resolve \(host.prefix(200)) at \(last.at.timeOfDay)"
   }
 
   var proxyRefusal: String? {

@@ -11,14 +11,30 @@ extension Silences {
       case let silence = tracks.coverage.silence(after: last), silence > tracks.clients.longestPause,
       silence <= Horizon.recent
     else { return nil }
-    let container = log.name(of: last.source)
+    return isAccountedFor(after: last.event) || takesTurnsToEnd(last) ? nil : last
+  }
+
+  package var isClientOverdue: Bool { overdueClient != nil }
+
+  /// The regular writers that have fallen silent, however long ago, although the logs that they are in go on.
+  package var silentProbes: [SteadyWriter] {
+    tracks.clients.outsiders.writers.filter { writer in
+      let isSilent: Bool =
+        tracks.coverage.end(ofFileOf: writer.lastWrite.source) ?? writer.lastWriteAt
+        > writer.lastWriteAt + max(writer.longestPause, Horizon.trouble)
+      return writer.isRegular && isSilent && !isAccountedFor(after: writer.lastWrite)
+        && overdueClient?.source != writer.lastWrite.source
+    }
+  }
+
+  /// Whether a client has failed after a write, or its container has ended.
+  private func isAccountedFor(after write: Event) -> Bool {
+    let container = log.name(of: write.source)
     let hasExited = log.lastExits.contains {
-      $0.index > last.index && $0[.name]?.isContainer(ofSource: container) == true
+      $0.arrival > write.arrival && $0[.name]?.isContainer(ofSource: container) == true
     }
-    let isHeard = tracks.clients.answeredRuns.contains {
-      $0.last?.source == last.source && ($0.last?.index ?? -1) > last.index
-    }
-    return hasExited || isHeard || takesTurnsToEnd(last) ? nil : last
+    let failures = log.occurrences.of(.clientFailed, .clientWriteFailed, .clientConnectFailed)
+    return hasExited || failures.contains { $0.source == write.source && $0.arrival > write.arrival }
   }
 
   /// Whether a client's lines alternate with others up to the end of their stream, so that only its clock is behind.

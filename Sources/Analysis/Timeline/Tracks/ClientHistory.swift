@@ -97,8 +97,8 @@ public struct ClientHistory: Sendable {
       Dictionary(grouping: failures, by: \.source).values.flatMap(\.runs).sorted { $0[0].index < $1[0].index }
     }
     let failures = occurrences.of(.clientFailed)
-    errorRuns = runs(of: failures.filter { !$0.event.isAnswerOfServer })
-    answeredRuns = runs(of: failures.filter(\.event.isAnswerOfServer))
+    let (errors, answers) = failures.partitioned { outsiders.isOwnMistake($0.event) }
+    (errorRuns, answeredRuns) = (runs(of: errors), runs(of: answers))
     writesSucceeded = occurrences.of(.clientWriteSucceeded)
     writesFailed = occurrences.of(.clientWriteFailed)
     readsSucceeded = occurrences.of(.clientReadSucceeded)

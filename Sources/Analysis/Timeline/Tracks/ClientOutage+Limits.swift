@@ -19,7 +19,8 @@ extension ClientOutage {
       }
       let isRepaired = lastReturn.map { $0 > window.from } ?? false
       let retries = failures.count { !$0.hasTime && $0.shows(.connectionError) }
-      let hasGivenUp = logEnd > last.at + failures.lull || outsiders.clients[last.source]?.hasFinished == true
+      let lull = max(failures.lull, [Occurrence].usualPause)
+      let hasGivenUp = logEnd > last.at + lull || outsiders.clients[last.source]?.hasFinished == true
       if last.shows(.goodTotal), isRepaired {
         outage.heardUntil = first.at
       } else if hasGivenUp, isRepaired || retries < ClientSources.fewestRetries {
@@ -37,17 +38,6 @@ extension ClientOutage {
     if last.hasTime, firstGood.at > last.at + Horizon.series { outage.heardUntil = last.at }
     return outage
   }
-}
-
-extension [Occurrence] {
-  /// The longest pause within one series of these failures, in seconds.
-  var lull: Double {
-    let pauses = adjacentPairs().map { $1.at.seconds(since: $0.at) }.filter { $0 > Slack.echo }
-    return Swift.min(Swift.max((pauses.median ?? 0) * 3, ClientTime.timeout + Slack.step), Horizon.series)
-  }
-
-  /// These failures, split into series.
-  var runs: [[Occurrence]] { chunked { [lull] in $1.at <= $0.at + lull || $1.folded != nil }.map(Array.init) }
 }
 
 extension Occurrence {

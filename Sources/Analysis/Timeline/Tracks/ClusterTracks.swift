@@ -143,6 +143,11 @@ public final class ClusterTracks: Sendable {
     }
   }
 
+  package func lastWrite(of writer: SteadyWriter) -> Evidence { log.evidence(writer.lastWrite, at: writer.lastWriteAt) }
+
+  /// A source that logged writes at an instant, although nothing ties it to the cluster.
+  package func witness(at instant: Instant) -> SourceID? { clients.outsiders.witness(at: instant) }
+
   /// The name of the program that looks after the servers, for a sentence.
   public var agentName: String { manager.agent }
 }

@@ -28,9 +28,9 @@ package struct OpenOutages: Sendable, ReadsConditions {
   }
 
   private func lastingFailure(in outage: WriteOutage) -> Occurrence? {
-    if tracks.goesOn(outage.errors) { return outage.errors.last }
+    if tracks.keepsFailing(outage.errors) { return outage.errors.last }
     guard let failures = outage.client?.failures else { return nil }
-    if tracks.goesOn(failures) { return failures.last }
+    if tracks.keepsFailing(failures) { return failures.last }
     let hasWorked = !tracks.clients.writesSucceeded.isEmpty
     guard let last = failures.last(where: { hasWorked ? !$0.isStatementError : $0.kind == .clientWriteFailed }),
       conditions.isRecent(last)

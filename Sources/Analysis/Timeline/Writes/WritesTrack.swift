@@ -4,16 +4,18 @@ package import Model
 /// The times in which writes failed, from the clients' logs where there are any, and from broken links elsewhere.
 package struct WritesTrack: Sendable, ReadsConditions {
   /// In time order, and without overlap.
-  package private(set) var outages: [WriteOutage] = []
+  package internal(set) var outages: [WriteOutage] = []
   /// The span that reaches the end of the log.
   package private(set) var last: StateSpan<Writes>?
   /// Runs of clients' errors that no outage accounts for.
-  package private(set) var unexplained: [[Occurrence]] = []
+  package internal(set) var unexplained: [[Occurrence]] = []
+  /// Runs of clients' errors that name a host which is not the cluster's.
+  package internal(set) var elsewhere: [[Occurrence]] = []
   let breaks: [LinkBreak]
   let openOutages: OpenOutages
   var conditions: Conditions { openOutages.conditions }
   /// In time order.
-  private let standbyLosses: [Instant]
+  let standbyLosses: [Instant]
   /// By the number of a disturbance, the last outage that it took part in.
   private var lastOutage: [Int?: Int] = [:]
 
@@ -38,6 +40,7 @@ package struct WritesTrack: Sendable, ReadsConditions {
       }
     }
     outages = (outages + unseen).sorted { $0.at < $1.at }
+    endPausesOfStoppedClients()
     completeByLinks()
     if !openOutages.tracks.clients.outsiders.clients.isEmpty { addErrorsOfUnparsedClients() }
     settleClientWithoutEnd()
@@ -112,6 +115,18 @@ package struct WritesTrack: Sendable, ReadsConditions {
     return (certain + waits).map { WriteOutage(window: $0.window, client: $0, breaks: []) }.sorted { $0.at < $1.at }
   }
 
+  /// A client that was stopped with the stack may be started long after it, and waits for nothing until then.
+  private mutating func endPausesOfStoppedClients() {
+    for (index, outage) in outages.enumerated() {
+      guard let client = outage.client, client.failures.isEmpty, let resumed = client.firstGood?.at,
+        let stop = tracks.stackStops.within(outage.window).last, let first = outage.breaks.first,
+        let repaired = first.window.around(outage.breaks.map(\.window)).to, repaired > stop.at,
+        resumed > repaired + ProxyTime.reconnection
+      else { continue }
+      outages[index] = WriteOutage(window: Window(from: outage.at, to: repaired), breaks: outage.breaks)
+    }
+  }
+
   /// Where a client shows failures but not their beginning or their end, the links say when those came.
   private mutating func completeByLinks() {
     for (index, outage) in outages.enumerated() {
@@ -129,99 +144,8 @@ package struct WritesTrack: Sendable, ReadsConditions {
     merge()
   }
 
-  /// Gives the errors of clients without a parser to the outages that account for them.
-  private mutating func addErrorsOfUnparsedClients() {
-    if let last = outages.last, last.client?.isWithoutParser == true, last.client?.firstGood == nil, last.breaks.isEmpty
-    {
-      unexplained.append(last.client?.failures ?? [])
-    }
-    let reads = tracks.clients.outages.of(.read, overlapping: Window(from: log.lastAt, to: nil))
-    let failingReads = reads.filter { $0.isWithoutParser && !$0.isBeforeFirstUse && tracks.goesOn($0.failures) }
-    unexplained += failingReads.map(\.failures)
-    for run in tracks.clients.errorRuns.flatMap(parts) { add(run) }
-    unexplained += tracks.clients.answeredRuns.filter { $0.lineCount > 2 }
-    merge()
-  }
-
-  /// Splits a run of errors at pauses that no outage explains, because the client presumably worked during those.
-  private func parts(of run: [Occurrence]) -> [[Occurrence]] {
-    let pace = run.adjacentPairs().map { $1.at.seconds(since: $0.at) }.filter { $0 > Slack.burst }.median ?? 0
-    let longest = min(pace * 2 + Slack.step, ClientTime.timeout + Slack.step)
-    guard !outages(overlapping: Window(from: run[0].at, to: run.last?.at)).isEmpty else { return [run] }
-    return run.chunked { earlier, later in
-      let broken = outages(overlapping: Window(from: earlier.at, to: later.at)).map {
-        min($0.window.to ?? later.at, later.at).seconds(since: max($0.at, earlier.at))
-      }
-      return later.folded != nil || later.at.seconds(since: earlier.at) - broken.reduce(0, +) <= longest
-    }.map(Array.init)
-  }
-
-  /// Adds a run of a client's errors to the outages near it, to a new outage, or to `unexplained`.
-  private mutating func add(_ run: [Occurrence]) {
-    let span = Window(from: run[0].at, to: run[run.count - 1].at)
-    let isUnclear = tracks.clients.outsiders.clients[run[0].source]?.use == .unclear
-    let success = Sign(.clientSucceeded) { $0.source == run[0].source }
-    let hadWorked = log.occurrences.first(success, member: nil, in: .upTo(span.from)) != nil
-    let isStarting = !hadWorked && tracks.startup?.contains(span.to ?? span.from) == true
-    let takeover = log.occurrences.first(.leaderAcquired, in: span.widened(bySeconds: Slack.step))
-    // Without the logs of servers and proxies, no link is seen to break in a quick change of the leader.
-    if let takeover, !isUnclear, run.count > 1, log.occurrences.contains(.agentHeartbeat, in: .upTo(span.from)),
-      outages(overlapping: span.widened(bySeconds: Slack.report)).isEmpty, !tracks.clients.wouldShow(span),
-      span.seconds ?? 0 < Horizon.series
-    {
-      let window = span.around([Window(from: takeover.at, to: takeover.at)])
-      outages.insert(WriteOutage(window: window, breaks: []), at: outages.partitioningIndex { $0.at > span.from })
-    }
-    let near = outages(overlapping: span.widened(bySeconds: Slack.report)).indices
-    // Errors that outlast a proxy's checks and a pooler's retries have another reason, such as a dead standby.
-    let reach = near.first.map {
-      outages[$0].window.around(outages[near].map(\.window)).widened(bySeconds: ProxyTime.reconnection)
-    }
-    let isWithin = run.ends.allSatisfy { reach?.contains($0.at) == true }
-    for index in near where !isUnclear {
-      let next = index + 1 < near.upperBound ? outages[index + 1].at - Slack.step : nil
-      let share = Window(from: index == near.first ? span.from : outages[index].at - Slack.step + Slack.tick, to: next)
-      let own = run.within(isWithin ? share : outages[index].window)
-      outages[index].errors = (outages[index].errors + own).sorted { $0.index < $1.index }
-      guard outages[index].client?.firstGood == nil, let first = own.first, let last = own.last else { continue }
-      outages[index].window = outages[index].window.around([Window(from: first.at, to: last.at)])
-    }
-    let last = run[run.count - 1]
-    let isFollowedByWrite = tracks.clients.writesSucceeded.last.map { $0.at > last.at } ?? false
-    let isOver = isWithin && (reach?.to == nil || isFollowedByWrite || !tracks.goesOn(run))
-    // The log may end before a client that has lost its connection has tried again.
-    let isFresh = log.lastAt < last.at + ClientTime.timeout && run.contains { $0.shows(.connectionError) }
-    let isSignificant = run.count > 2 || isFresh || (isUnclear && tracks.isLastAttempt(last))
-    // A service that is not known to use the cluster, and that logs errors between its successes, has not begun to fail.
-    let lastSuccess = isUnclear ? tracks.lastSuccess(of: last.source)?.index : nil
-    let failsNowAndThen =
-      lastSuccess.map { $0 > run[0].index && $0 < last.index && run.after(index: $0).count <= 2 } ?? false
-    guard !isOver, !isStarting, isSignificant, !failsNowAndThen || isFresh else { return }
-    // One client's failures are no outage while another one writes.
-    let hasOtherWritten = !tracks.clients.writesSucceeded.within(span.widened(bySeconds: -Slack.step)).isEmpty
-    guard !tracks.clients.wouldShow(span), !hasOtherWritten || !near.isEmpty else {
-      if near.isEmpty, run.count > 2 { unexplained.append(run) }
-      return
-    }
-    let mayUseOtherHost = tracks.clients.outsiders.clients[last.source]?.namesOtherHost == true
-    let showsOutage = near.isEmpty ? !mayUseOtherHost && isOutage(run, during: span) : isWithin
-    guard !isUnclear, showsOutage else { return unexplained.append(run) }
-    let window = Window(from: span.from, to: tracks.goesOn(run) ? nil : span.to)
-    let outage = WriteOutage(window: window, breaks: [], errors: near.isEmpty ? run : [])
-    outages.insert(outage, at: outages.partitioningIndex { $0.at > span.from })
-  }
-
-  /// Whether a driver has failed steadily, and not as the reader of a lost standby would.
-  private func isOutage(_ run: [Occurrence], during span: Window) -> Bool {
-    let attempts = run.filter { !$0.isStatementError }.lineCount
-    let seconds = span.seconds ?? 0
-    let isSteady = attempts >= ClientSources.fewestRetries && seconds <= Double(attempts) * ClientTime.timeout
-    let onset = Window(from: span.from, to: span.from).widened(bySeconds: ProxyTime.checks)
-    return isSteady && seconds >= Horizon.delay && standbyLosses.within(onset).isEmpty
-  }
-
   /// Joins outages that have grown into each other, and a client's last failures with the loss that others noticed next.
-  private mutating func merge() {
+  mutating func merge() {
     outages = outages.sorted { $0.at < $1.at }.reduce(into: []) { all, next in
       // A success between two outages keeps them apart.
       guard let last = all.last, last.client == nil || next.client?.lastGood == nil else { return all.append(next) }
@@ -254,13 +178,6 @@ package struct WritesTrack: Sendable, ReadsConditions {
         .max()
     }
   }
-
-  /// Whether a client's failures may go on beyond the end of the log.
-  package func isUnended(_ run: [Occurrence]) -> Bool {
-    guard let last = run.last else { return false }
-    let hasSucceeded = tracks.lastSuccess(of: last.source)?.index ?? -1 > last.index
-    return !hasSucceeded && (tracks.goesOn(run) || log.lastAt < last.at + ClientTime.timeout)
-  }
 }
 
 extension ClusterTracks {
@@ -271,15 +188,6 @@ extension ClusterTracks {
     let failures = log.occurrences.of(.clientWriteFailed, .clientConnectFailed).filter {
       $0.index > lastSuccesses[$0.source] ?? .max && !$0.isStatementError
     }
-    return Dictionary(grouping: failures, by: \.source).values.filter(goesOn).sorted { $0[0].index < $1[0].index }
-  }
-
-  /// Whether a client that had worked ends with this line, and so does the log.
-  fileprivate func isLastAttempt(_ line: Occurrence) -> Bool {
-    lastSuccess(of: line.source).map { $0.index < line.index } == true && log.lastAt < line.at + ClientTime.timeout
-  }
-
-  fileprivate func lastSuccess(of client: SourceID) -> Occurrence? {
-    log.occurrences.last(Sign(.clientSucceeded) { $0.source == client }, member: nil, in: nil)
+    return Dictionary(grouping: failures, by: \.source).values.filter(keepsFailing).sorted { $0[0].index < $1[0].index }
   }
 }

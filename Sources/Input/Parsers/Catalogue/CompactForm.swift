@@ -110,12 +110,15 @@ extension MessageDefinition {
 }
 
 extension TraitDefinition {
-  fileprivate var texts: [String] { [trait.rawValue, field?.rawValue ?? "", pattern] + events.map(\.rawValue) }
+  fileprivate var texts: [String] {
+    [trait.rawValue, field?.rawValue ?? "", pattern, "\(events.count)"] + events.map(\.rawValue) + contains
+  }
 
   fileprivate init?(_ texts: [String]) {
-    guard let trait = Trait(rawValue: texts[0]) else { return nil }
-    let events = texts[3...].compactMap(EventKind.init)
+    guard let trait = Trait(rawValue: texts[0]), let eventCount = Int(texts[3]) else { return nil }
+    let events = texts[4..<4 + eventCount].compactMap(EventKind.init)
     self.init(location: .bundled, trait: trait, events: events, field: Field(rawValue: texts[1]), pattern: texts[2])
+    contains = Array(texts[(4 + eventCount)...])
   }
 }
 

@@ -9,8 +9,13 @@ public struct TraitDefinition: Sendable {
   public var field: Field?
   /// PCRE2; its first capture is the trait's value.
   var pattern: String
+  /// The pattern is tried only on a text with one of these; empty if it is tried on any.
+  public var contains: [String] = []
   public var examples: [String] = []
   public var nearMisses: [String] = []
+
+  /// In bytes.
+  public static let shortestLiteral: Int = 3
 
   /// For a `PatternSet`, whose patterns are anchored.
   public var anchoredPattern: String { "(?s:.*?)(?:\(pattern))" }

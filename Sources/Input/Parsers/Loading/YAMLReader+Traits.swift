@@ -5,7 +5,7 @@ extension YAMLReader {
 
   private mutating func trait(_ node: YAMLNode) -> TraitDefinition? {
     let help = "See failscope parsers vocabulary."
-    check(node, "a trait", has: ["trait", "events", "field", "pattern", "examples", "near_misses"])
+    check(node, "a trait", has: ["trait", "events", "field", "pattern", "contains", "examples", "near_misses"])
     if let missing = ["trait", "events", "pattern"].first(where: { node[$0] == nil }) {
       return reject(node, "a trait has no '\(missing)'")
     }
@@ -17,6 +17,10 @@ extension YAMLReader {
     do throws(Mistake) { try patterns.prepare(patterns.add(pattern)) } catch {
       return reject(node, "trait '\(trait.rawValue)': \(error.reason)", help: error.help)
     }
+    let literals = texts(node, "contains")
+    if let short = literals.first(where: { $0.utf8.count < TraitDefinition.shortestLiteral }) {
+      return reject(node, "trait '\(trait.rawValue)': '\(short)' in 'contains' is too short")
+    }
     return TraitDefinition(
       location: node.location,
       trait: trait,
@@ -25,6 +29,7 @@ extension YAMLReader {
       },
       field: field,
       pattern: pattern,
+      contains: literals,
       examples: texts(node, "examples"),
       nearMisses: texts(node, "near_misses")
     )

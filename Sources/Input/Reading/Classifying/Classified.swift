@@ -64,13 +64,11 @@ public struct SourceTally: Sendable {
 public struct SourceShape: Sendable {
   /// Whether it behaved like a client, so that its attempts have become events.
   public var isClient = false
-  /// Whether most of it was searched only for errors.
-  var isSkimmed = false
   var timedLines = 0
-  /// How many lines the source had up to its latest error of a driver.
-  var linesToLastError = 0
+  /// The series of which only the first lines have become events, as they keep no pace.
+  var droppedSeries: Set<UInt64> = []
   /// What its lines other than failures say.
-  var words: Set<Trait> = []
+  var words: TraitSet = []
 }
 
 /// An error line that no message matched.

@@ -12,21 +12,19 @@ public struct Classifier: ~Copyable {
   private var namedComponents: [Int32] = []
   /// Nil for a source whose program has a parser.
   private var outside: [OutsideLog?] = []
-  private var words: ClientWords?
+  private let words: ClientWords?
+  /// Made once a source without a parser has enough lines to pay for it.
+  private var ruleLiterals: RuleLiterals?
   private var remarks: [RemarkReader] = []
   /// The programs that stand for messages without their heads.
   private var barePrograms: Set<Int> = []
   /// By a container's name without its numbers.
   private var exits: [String: Int] = [:]
-  /// A user's pattern may tell lines apart by their numbers, which the wording of an idle line leaves out.
-  private let mayPassOverLines: Bool
 
   public init(catalogue: ParserCatalogue, folding: RoutineFolding = .none) {
     recognizer = Recognizer(catalogue)
     events = EventBuffer(catalogue.tables, folding)
     words = ClientWords(catalogue)
-    let groups: [table_group] = catalogue.tables.items(of: catalogue.tables.lists.groups)
-    mayPassOverLines = catalogue.tables.lists.has_users_signs == 0 && groups.allSatisfy { $0.is_bundled != 0 }
   }
 
   public mutating func consume(_ batch: borrowing LineBatch, into output: inout Classified) {
@@ -52,14 +50,7 @@ public struct Classifier: ~Copyable {
           var reading = clock_reading()
           (reading.source, reading.number, reading.outer) = (record.source, record.number, record.outer)
           reading.arrival = Int64(batch.firstArrival + index)
-          let line = LineContext(text: text, reading: reading, program: Int(record.program))
-          if mayPassOverLines, outside.indices.contains(line.source), let log = outside[line.source],
-            log.shape.isSkimmed
-          {
-            consume(line, found, ofSkimmed: log)
-          } else {
-            consume(line, found)
-          }
+          consume(LineContext(text: text, reading: reading, program: Int(record.program)), found)
         }
       }
       index += 1
@@ -109,23 +100,6 @@ public struct Classifier: ~Copyable {
     }
   }
 
-  /// Reads a line of a service that is only searched for errors, and lets `line_run` pass over its like if it meant nothing.
-  private mutating func consume(_ line: LineContext, _ known: line_found, ofSkimmed log: OutsideLog) {
-    let source = line.source
-    func notices(_ classifier: borrowing Classifier) -> Int {
-      log.messages + classifier.remarks[source].notices + Int(classifier.events.sources[source].events)
-    }
-    let (before, recognized) = (notices(self), events.sources[source].recognized_lines)
-    let wasAtRest = pending[source] == nil && remarks[source].isAtRest
-    consume(line, known)
-    let isAtRest = outside[source] != nil && pending[source] == nil && remarks[source].isAtRest
-    events.sources[source].idle.is_enabled = isAtRest
-    guard wasAtRest, isAtRest, notices(self) == before, !line.text.isEmpty, !ErrorWords.occur(in: line.text.bytes.span)
-    else { return }
-    let isRecognized = events.sources[source].recognized_lines > recognized
-    idle_lines_add(&events.sources[source].idle, line.text, isRecognized)
-  }
-
   /// `known` has the head and the message if `line_run` has found them.
   private mutating func consume(_ line: LineContext, _ known: line_found) {
     let source = line.source
@@ -143,6 +117,7 @@ public struct Classifier: ~Copyable {
       events.sources[source].recognized_lines += 1
       return
     }
+    if readWithoutRules(line) { return }
     if known.head >= 0,
       let found = recognizer.fitted(Int(known.head), line.text, &events.sources[source], slot: known.slot)
     {
@@ -174,6 +149,39 @@ public struct Classifier: ~Copyable {
     guard found.isOpen else { return finishLine(found, line) }
     pending[source] = PendingRecord(bytes: Array(line.text.bytes), head: found.head, reading: line.reading)
     (events.sources[source].has_open_record, events.sources[source].function) = (true, nil)
+  }
+
+  /// Reads a line of a source without a parser as a client's, if it has no literal that any message or rule needs.
+  ///
+  /// That saves the search for its head. False if the line has to take the usual way.
+  private mutating func readWithoutRules(_ line: LineContext) -> Bool {
+    let source = line.source
+    guard events.sources[source].lines > RuleLiterals.fewestLines, let log = outside[source], let words,
+      remarks[source].isAtRest, component(of: line) < 0
+    else { return false }
+    if ruleLiterals == nil {
+      ruleLiterals = RuleLiterals(recognizer.catalogue, besides: recognizer.traitFinder.literals)
+    }
+    let found = ruleLiterals?.groupsOfTraits(inPlainLine: line.text) { group in
+      recognizer.mayHaveMessage(of: group, line.text, &events.sources[source])
+        || group == words.component && words.message(in: line.text, recognizer.dispatcher) != nil
+    }
+    guard let groups = found else { return false }
+    var line = line
+    let attempts = log.read(
+      &line,
+      Recognition(text: line.text),
+      groups: groups,
+      mayHaveMessage: false,
+      words,
+      &recognizer
+    )
+    // Only a head's time is read as a clock.
+    if Stamp(events.sources[source].clock.latest.own) == nil { line.reading.own = line_time() }
+    clock_sampler_add(&events.sources[source].clock, &events.retention, &line.reading)
+    if log.isClient || events.sources[source].is_record_recognized { events.sources[source].recognized_lines += 1 }
+    if !attempts.isEmpty { emit(attempts) }
+    return true
   }
 
   private func component(of line: LineContext) -> Int {
@@ -268,23 +276,16 @@ public struct Classifier: ~Copyable {
     -> Bool
   {
     let source = line.source
-    guard !recognizer.showsKnownProgram(found, line.text), !log.shape.words.contains(.namesAgent) else {
+    guard !recognizer.showsKnownProgram(found, line.text), !log.namesAgent else {
       (outside[source], events.sources[source].is_watched) = (nil, false)
       return false
     }
-    let role = found.component < 0 ? nil : recognizer.catalogue.components[found.component].component.role
-    guard !recognizer.hasEvent(found) || role != .runtime && role != .operation, var words = words.take() else {
-      return false
-    }
-    if !events.sources[source].is_watched { log.resume(after: events.sources[source].clock.latest) }
-    let messages = log.messages
-    let attempts = log.read(whole, found, &words, &recognizer)
-    if log.messages > messages { log.noteError(afterLines: Int(events.sources[source].lines)) }
-    self.words = words
-    // C code finds the errors of drivers only behind the heads of their own component.
-    let isMissed = role == .client && found.component != words.component
-    events.sources[source].is_watched = !log.shape.isSkimmed || isMissed
-    guard log.shape.isClient else { return false }
+    let role = found.component < 0 ? nil : recognizer.role(of: found.component)
+    guard !recognizer.hasEvent(found) || role != .runtime && role != .operation, let words else { return false }
+    var whole = whole
+    let groups = recognizer.traitFinder.groups(in: whole.text.bytes.span)
+    let attempts = log.read(&whole, found, groups: groups, mayHaveMessage: true, words, &recognizer)
+    guard log.isClient else { return false }
     // With no other source, what it quotes or says is all that there is of the cluster.
     if tallies.count == 1 {
       let plain = Recognition(text: line.text, stamp: found.stamp)
@@ -301,9 +302,15 @@ public struct Classifier: ~Copyable {
     // The recognizer still has the parts of the current line.
     if let current = attempts.last, current.text == nil {
       var found = found
-      found.stamp = Stamp(current.reading.own)
+      (found.stamp, found.series) = (Stamp(current.reading.own), current.series)
       emit(found, LineContext(text: line.text, reading: current.reading))
     }
+    emit(attempts)
+    return true
+  }
+
+  /// Emits the attempts that have a text of their own.
+  private mutating func emit(_ attempts: [OutsideLog.Line]) {
     for attempt in attempts {
       guard let text = attempt.text?.text, case let line = LineContext(text: text, reading: attempt.reading) else {
         continue
@@ -312,7 +319,6 @@ public struct Classifier: ~Copyable {
       found.series = attempt.series
       withExtendedLifetime(attempt) { _ = emit(found, line) }
     }
-    return true
   }
 
   /// A record with several messages is never routine.

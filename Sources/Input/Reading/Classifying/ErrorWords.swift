@@ -1,6 +1,6 @@
 /// Finds error levels in lines without a known head.
 public enum ErrorWords {
-  private static let words: [StaticString] = [
+  static let words: [StaticString] = [
     "ERROR", "FATAL", "PANIC", "CRITICAL", "ALERT", "EMERG", "level=error", "level=fatal",
   ]
   /// Farther into a line, the word is usually part of a message.

@@ -63,7 +63,7 @@ struct EventBuffer: ~Copyable {
     let hasAllowance = retention.allowance > 0
     if hasAllowance { retention.allowance -= 1 }
     guard !hasAllowance, mayBuffer, line.text.count <= Int(LONGEST_BUFFERED_LINE),
-      let buffer = buffer(for: found, routine, of: line.source)
+      let buffer = buffer(for: found, Self.routine(ofFlood: found, dispatcher) ?? routine, of: line.source)
     else { return Decision() }
     if routine_buffer_add(&retention, buffer, line.text, Int32(found.head), &reading) { return nil }
     let isDisturbing = routine_buffer_bypass(&retention, buffer, &reading)
@@ -71,6 +71,11 @@ struct EventBuffer: ~Copyable {
       isDisturbing: isDisturbing,
       folded: isDisturbing ? nil : takeFolded(buffer, until: buffer.pointee.last)
     )
+  }
+
+  /// A client's errors end when they pause, so both ends of each pause in a flood of them are kept.
+  private static func routine(ofFlood found: Recognition, _ dispatcher: Dispatcher) -> line_routine? {
+    dispatcher.rule(of: found.slot).message.event?.isClientFailure == true ? ROUTINE_RHYTHMIC : nil
   }
 
   private mutating func buffer(for found: Recognition, _ routine: line_routine, of source: Int)

@@ -79,6 +79,21 @@ struct Recognizer: ~Copyable {
     return nil
   }
 
+  /// False only if no message of a group fits a line that the framing does not name.
+  mutating func mayHaveMessage(of group: Int, _ line: LineText, _ source: inout line_source) -> Bool {
+    guard group < catalogue.components.count else {
+      return dispatcher.first(of: group, claiming: line) != Dispatcher.none || timedProxyMessage(line) != nil
+    }
+    guard !line.bytes[0].isBlank else { return true }
+    let candidates: table_list = tables.item(Int(line.bytes[0]), of: tables.lists.candidates)
+    for position in 0..<Int(candidates.count) {
+      let head: table_head = tables.head(Int(tables.item(position, of: candidates) as Int32))
+      guard head.component == group, head.use != HEAD_LAST_RESORT else { continue }
+      if head.steps.count == 0 || match(head.steps, head, line, &source.minute) { return true }
+    }
+    return false
+  }
+
   /// A line whose message is known without a head.
   mutating func headless(_ line: LineContext, slot: Int32) -> Recognition {
     if !extras.isEmpty { extras = [] }
@@ -275,7 +290,7 @@ struct Recognizer: ~Copyable {
       level: level(of: found),
       processID: found.processID,
       fields: fields,
-      traits: traitFinder.traits(of: kind, fields: fields, text: text),
+      traits: traitFinder.traits(of: kind, fields: fields, in: line.text.bytes.span),
       text: text,
       matches: matches,
       record: record,

@@ -2,9 +2,6 @@ import Algorithms
 public import Model
 
 extension Classified {
-  /// The lines that may follow a driver's error as part of its record.
-  private static let longestTrace = 200
-
   /// Reduces each client without a parser to its attempts, and each other service to nothing.
   ///
   /// `given` is what the user says of sources by their names.
@@ -44,13 +41,12 @@ extension Classified {
       let isAside = !stems.isEmpty && commands.isEmpty && source.isOtherService(besides: stems, shape)
       let isReport = !stems.isEmpty && shape.words.contains(.ownReport)
       guard shape.isClient || isAside || isReport || said == .unrelated else { continue }
-      let name = Set(finder.clientTraits(of: source.name).keys)
+      let name = TraitSet(finder.clientTraits(of: source.name).keys)
       var outsider = Outsider(.unrelated, isTied: false)
       if said != .unrelated, !isReport, said != nil || !name.contains(.namesOtherMatter) {
         let attempts = ClientAttempts(own, shape: shape, name: name, given: said, &finder)
         guard let found = attempts.outsider, found.use != .unrelated || isAside else { continue }
         outsider = found
-        outsider.endsInErrors = shape.isSkimmed && tallies[index].lines - shape.linesToLastError <= Self.longestTrace
         kept += commands + (outsider.use == .unrelated ? [] : attempts.kept.map(\.ofClient))
       }
       sources[index].outsider = outsider

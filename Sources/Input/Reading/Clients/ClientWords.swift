@@ -1,47 +1,36 @@
 import CByteScan
 import Model
 
-/// Looks up what the parser files know of a client's line, wherever in the line it stands.
+/// Looks up the messages of the clients' parser, wherever in a line they stand.
 struct ClientWords {
   /// The component with the errors of drivers.
   let component: Int
-  var stamps = StampReader()
-  private var known: [LineTemplate: [Trait: String]] = [:]
-  private var slots: [EventKind: Int32] = [:]
+  /// The messages for attempts that only their traits show.
+  let succeeded: Int32
+  let failed: Int32
+  let unreached: Int32
 
-  private static let mostTemplates = 1024
   /// The bit of no level word and of no head.
   private static let neither: UInt64 = 1 << 63
 
   /// Nil without the bundled parsers.
   init?(_ catalogue: ParserCatalogue) {
     guard let index = catalogue.components.firstIndex(where: { $0.component.name == "client" }) else { return nil }
+    let (tables, client) = (catalogue.tables, catalogue.components[index])
+    let group: table_group = tables.item(index, of: tables.lists.groups)
+    func slot(named name: String) -> Int32 {
+      (group.first_slot..<group.first_slot + group.slot_count).last {
+        client.messages[Int(tables.message($0).index)].name == name
+      } ?? Dispatcher.none
+    }
     component = index
-  }
-
-  mutating func traits(of line: LineText, _ template: LineTemplate, _ finder: inout TraitFinder) -> [Trait: String] {
-    if let traits = known[template], traits[.goodTotal] == nil { return traits }
-    if known.count >= Self.mostTemplates { known = [:] }
-    let traits = finder.clientTraits(of: line.string(limit: 1024))
-    known[template] = traits
-    return traits
+    (succeeded, failed, unreached) = (slot(named: "succeeded"), slot(named: "failed"), slot(named: "unreached"))
   }
 
   /// A driver's error or psql's answer.
   func message(in line: LineText, _ dispatcher: Dispatcher) -> Int32? {
     let slot = dispatcher.first(of: component, claiming: line, level: Self.neither, head: Self.neither)
     return slot == Dispatcher.none ? nil : slot
-  }
-
-  /// The message for an attempt in a client's own words.
-  mutating func slot(for kind: EventKind, _ recognizer: borrowing Recognizer) -> Int32 {
-    if let known = slots[kind] { return known }
-    let (tables, messages) = (recognizer.catalogue.tables, recognizer.catalogue.components[component].messages)
-    let group: table_group = tables.item(component, of: tables.lists.groups)
-    slots[kind] = (group.first_slot..<group.first_slot + group.slot_count).last {
-      messages[Int(tables.message($0).index)].event == kind
-    }
-    return slots[kind] ?? Dispatcher.none
   }
 }
 

@@ -1,10 +1,8 @@
 import Model
 
 /// A line without its time and its numbers, as a hash.
-struct LineTemplate: Hashable {
+struct LineTemplate {
   private(set) var words: UInt64 = 1
-  /// Which of the numbers are zero or may be an HTTP server error, since `0 failed` says the opposite of `3 failed`.
-  private var zeros: UInt64 = 0
   private(set) var wordCount = 0
   /// Whether there is nothing but a time.
   private(set) var isEmpty = true
@@ -16,22 +14,32 @@ struct LineTemplate: Hashable {
   private static let longestCounter = 12
 
   init(_ line: Span<UInt8>, without time: Range<Int>?) {
-    var cursor = LineCursor(0..<min(line.count, Self.reach))
-    while !cursor.isAtEnd {
-      if let time, time.contains(cursor.at) { cursor.at = time.upperBound }
-      let word = cursor.take(line) { $0.isLetter || $0.isDigit || $0 >= 0x80 }
-      if word.isEmpty {
-        cursor.at += 1
-      } else if word.contains(where: { line[$0].isDigit }) {
-        let mayBeServerError = word.count == 3 && line[word.lowerBound] == UInt8(ascii: "5")
-        zeros = zeros &* 5 &+ (word.allSatisfy { line[$0] == 0x30 } ? 1 : mayBeServerError ? 3 : 2)
-        if counter == nil, word.count <= Self.longestCounter, word.allSatisfy({ line[$0].isDigit }) {
-          counter = word.reduce(0) { $0 * 10 + Int(line[$1] - 0x30) }
-        }
-      } else {
-        (words, wordCount) = (line.hash(word, from: words &* 31), wordCount + 1)
+    let end: Int = min(line.count, Self.reach)
+    add(line.extracting(first: min(end, time?.lowerBound ?? end)))
+    if let time, time.upperBound < end { add(line.extracting(time.upperBound..<end)) }
+  }
+
+  private mutating func add(_ text: Span<UInt8>) {
+    var position = 0
+    while position < text.count {
+      let start: Int = position
+      var (hash, digits): (UInt64, Int) = (words &* 31, 0)
+      while position < text.count, case let byte = text[position], byte.isLetter || byte.isDigit || byte >= 0x80 {
+        hash = hash &* 131 &+ UInt64(byte)
+        digits &+= byte.isDigit ? 1 : 0
+        position &+= 1
       }
-      isEmpty = isEmpty && word.isEmpty
+      let length: Int = position &- start
+      position &+= 1
+      guard length > 0 else { continue }
+      isEmpty = false
+      if digits == 0 {
+        (words, wordCount) = ((hash ^ hash >> 29) &* 0x9E37_79B9_7F4A_7C15, wordCount + 1)
+      } else if counter == nil, digits == length, length <= Self.longestCounter {
+        var number = 0
+        for place in start..<start + length { number = number * 10 + Int(text[place] - 0x30) }
+        counter = number
+      }
     }
   }
 
@@ -41,13 +49,6 @@ struct LineTemplate: Hashable {
     self.init(bytes.span, without: LooseTime(in: bytes.span, &stamps)?.range)
   }
 
-  static func == (left: Self, right: Self) -> Bool { left.words == right.words && left.zeros == right.zeros }
-
-  func hash(into hasher: inout Hasher) {
-    hasher.combine(words)
-    hasher.combine(zeros)
-  }
-
   /// Whether this line has the number of the attempt that follows another line's.
   func countsOn(from earlier: LineTemplate) -> Bool {
     guard let counter, let before = earlier.counter else { return false }
@@ -55,8 +56,16 @@ struct LineTemplate: Hashable {
   }
 
   /// Equal for the lines that tell of one kind of success; those that say so may name any user or product.
-  static func series(saying traits: [Trait: String], or template: @autoclosure () -> LineTemplate) -> UInt64 {
-    guard traits[.saysSuccess] != nil || traits[.goodTotal] != nil else { return template().words }
-    return [Trait.saysWrite, .saysRead, .goodTotal].reduce(1) { $0 * 2 + (traits[$1] == nil ? 0 : 1) }
+  static func series(saysWrite: Bool, saysRead: Bool, isTotal: Bool) -> UInt64 {
+    [saysWrite, saysRead, isTotal].reduce(1) { $0 * 2 + ($1 ? 1 : 0) }
+  }
+
+  static func series(of success: Event) -> UInt64 {
+    guard success.shows(.saysSuccess) || success.shows(.goodTotal) else { return LineTemplate(of: success).words }
+    return series(
+      saysWrite: success.shows(.saysWrite),
+      saysRead: success.shows(.saysRead),
+      isTotal: success.shows(.goodTotal)
+    )
   }
 }

@@ -2,7 +2,7 @@ import CByteScan
 import Model
 
 /// Reads a source that no parser has claimed by its shape: a record begins at a time, a failure has the words of a
-/// driver or of failure, and a line that repeats may be a success.
+/// server, of a driver or of failure, and a line that repeats may be a success.
 ///
 /// Its lines are held back until it behaves like a client, so that other services give no events.
 final class OutsideLog {
@@ -12,6 +12,7 @@ final class OutsideLog {
     var text: PaddedText?
     var slot: Int32
     var reading: clock_reading
+    /// Lines with different values are never counted as repetitions of each other.
     var series: UInt64?
   }
 
@@ -23,80 +24,130 @@ final class OutsideLog {
     var role: ComponentRole?
     /// Its first line if that tells of a failure, which shows who logs it.
     var opening: LineTemplate?
-    var firstError: UInt64?
-    var hasFailed = false
+    /// The templates of its errors; one that comes again is of the next attempt.
+    var errors: [UInt64] = []
+    /// Of the line that has said most about its failure; nil if it has not failed.
+    var detail: FailureDetail?
+    /// Whether a line of it, such as a frame of its traceback, names a driver of PostgreSQL.
+    var namesDriver = false
     var isIgnored = false
+    /// Whether one of its errors has become an event.
+    var hasEvent = false
   }
 
-  private(set) var shape = SourceShape()
-  /// How many lines had a message of a client's parser.
-  private(set) var messages = 0
-  private var held: ArraySlice<Line> = []
+  private var ownShape = SourceShape()
+  private var stamps = StampReader()
   private var record = Record()
-  private var series: [UInt64: LineSeries] = [:]
-  private var (errors, failures) = (AttemptCounter(), AttemptCounter())
+  private var series = SeriesTable()
+  /// Apart, so that no number of an application's other errors displaces those of its driver.
+  private var held: (answers: ArraySlice<Line>, ownFailures: ArraySlice<Line>) = ([], [])
+  private var errors = AttemptCounter()
+  /// For the failures that are no driver's errors, by their `series`.
+  private var failures: [UInt64: AttemptCounter] = [:]
+  /// Of the line that has said most about the latest failed attempt.
+  private var bestDetail: FailureDetail = .ownWords
+  /// Lines in the words of a driver or of psql.
+  private var answers = 0
   /// Lines in its own words about a connection that failed.
   private var refusedConnections = 0
   private var isFailing = false
-  private var lastResumed: Int64 = 0
-  private var trial = ProbeTrial()
 
-  private static let mostSeries = 16
   /// Fewer lines may be a quotation.
-  private static let proof = 3
+  static let proof = 3
+  /// Of each kind of lines, so many wait for their source to turn out a client.
+  static let mostHeld = 2500
+  private static let mostErrorsOfRecord = 64
+
+  var isClient: Bool { ownShape.isClient }
+  var namesAgent: Bool { ownShape.words.contains(.namesAgent) }
+
+  var shape: SourceShape {
+    var shape = ownShape
+    shape.droppedSeries = series.dropped
+    return shape
+  }
 
   /// The lines that become events now, the current one last.
-  func read(_ line: LineContext, _ found: Recognition, _ words: inout ClientWords, _ recognizer: inout Recognizer)
-    -> ArraySlice<Line>
-  {
-    let role = found.component < 0 ? nil : recognizer.catalogue.components[found.component].component.role
+  ///
+  /// `groups` are those of the literals in the line; `mayHaveMessage` is false if it has no literal of any message.
+  func read(
+    _ line: inout LineContext,
+    _ found: Recognition,
+    groups: LiteralSearch.Groups,
+    mayHaveMessage: Bool,
+    _ words: ClientWords,
+    _ recognizer: inout Recognizer
+  ) -> [Line] {
+    let role = found.component < 0 ? nil : recognizer.role(of: found.component)
     let isIndented = line.text.bytes[0].isBlank
-    let time = isIndented && record.hasFailed ? nil : LooseTime(in: line.text.bytes.span, &words.stamps)
-    var line = line
+    let time = isIndented && record.detail != nil ? nil : LooseTime(in: line.text.bytes.span, &stamps)
     line.reading.own = line_time(found.stamp ?? time?.stamp)
     if let stamp = Stamp(line.reading.own) {
       record = Record(number: record.number + 1, stamp: stamp, role: role)
-      shape.timedLines += 1
+      ownShape.timedLines += 1
     }
-
-    let parsed = recognizer.clientMessage(of: found)
-    let slot = parsed ?? words.message(in: line.text, recognizer.dispatcher)
-    if slot != nil { messages += 1 }
-    guard slot != nil || !shape.isSkimmed else { return [] }
     let template = LineTemplate(line.text.bytes.span, without: time?.range)
-    let traits = words.traits(of: line.text, template, &recognizer.traitFinder)
-    if Stamp(line.reading.own) != nil, traits[.saysFailure] != nil { record.opening = template }
-    if traits[.saysFailure] == nil { shape.words.formUnion(traits.keys) }
-    if traits[.namesAgent] != nil { shape.words.insert(.namesAgent) }
+    var traits = LineTraits(of: line.text, groups: groups)
+    note(&traits, of: line, template, &recognizer.traitFinder)
 
-    var next: Line?
-    if let slot, traits[.writeWorked] == nil {
-      let message = recognizer.dispatcher.rule(of: slot).message
-      let isQuoted = role == .server && traits[.namesDriver] == nil && !series.values.contains(where: \.isSteady)
-      next = answer(line, message, template, isQuoted: isQuoted).map { Line(slot: slot, reading: $0) }
-    } else if case let (kind, reading, key)? = attempt(line, template, traits, isIndented: isIndented) {
-      next = Line(slot: words.slot(for: kind, recognizer), reading: reading, series: key)
-    }
-    if next != nil, next?.slot != parsed { next?.text = PaddedText(line.text.bytes.prefix(2048)) }
-    if let next, next.text != nil || shape.isClient { held.append(next) }
-    if held.count > ProbeTrial.length / 2 { held.removeFirst() }
-    if !shape.isSkimmed {
-      let hasFailed = traits[.saysFailure] != nil || record.hasFailed
-      let hasWritten = traits[.saysSuccess] != nil && traits[.saysWrite] != nil
-      trial.count(template, at: line.reading.time, saying: hasFailed ? .failed : hasWritten ? .written : nil)
-      if trial.isOver { endTrial() }
-    }
-    return shape.isClient ? exchange(&held, with: []) : []
+    let parsed = mayHaveMessage ? recognizer.clientMessage(of: found) : nil
+    let slot = mayHaveMessage ? parsed ?? words.message(in: line.text, recognizer.dispatcher) : nil
+    let message = slot.map { (slot: $0, rule: recognizer.dispatcher.rule(of: $0)) }
+    var current = Current(line: line, template: template, traits: traits, role: role, isIndented: isIndented)
+    guard var next = attempt(in: &current, message, words, &recognizer.traitFinder) else { return released() }
+    if next.slot != parsed { next.text = next.text ?? PaddedText(line.text.bytes) }
+    if isClient { return released() + [next] }
+    if next.text != nil { hold(next, isOwnFailure: next.series == FailureSeries.other.rawValue) }
+    return []
   }
 
-  /// `lines` is the number of the source's lines so far, which includes those that C code has read.
-  func noteError(afterLines lines: Int) { shape.linesToLastError = lines }
+  /// The line that is being read.
+  private struct Current {
+    let line: LineContext
+    let template: LineTemplate
+    var traits: LineTraits
+    let role: ComponentRole?
+    let isIndented: Bool
+  }
 
-  /// For records that C code has read while the source was only skimmed.
-  func resume(after latest: clock_reading) {
-    guard let stamp = Stamp(latest.own), latest.number > lastResumed else { return }
-    lastResumed = latest.number
-    if stamp != record.stamp { record = Record(number: record.number + 1, stamp: stamp) }
+  private func note(
+    _ traits: inout LineTraits,
+    of line: LineContext,
+    _ template: LineTemplate,
+    _ finder: inout TraitFinder
+  ) {
+    let hasFailed = traits.has(.saysFailure, &finder)
+    if hasFailed, Stamp(line.reading.own) != nil { record.opening = template }
+    func note(_ trait: Trait) {
+      if !ownShape.words.contains(trait), traits.has(trait, &finder) { ownShape.words.insert(trait) }
+    }
+    note(.namesAgent)
+    if !hasFailed {
+      note(.saysWrite)
+      note(.saysRead)
+      note(.ownReport)
+    }
+    if record.stamp != nil, !record.namesDriver { record.namesDriver = traits.has(.namesDriver, &finder) }
+    if !record.errors.isEmpty, Self.chainsExceptions(line.text) { record.errors = [] }
+  }
+
+  /// Python prints an exception again below these words.
+  private static func chainsExceptions(_ line: LineText) -> Bool {
+    line.bytes.starts(with: "During handling of the above".utf8)
+      || line.bytes.starts(with: "The above exception was".utf8)
+  }
+
+  private func hold(_ line: Line, isOwnFailure: Bool) {
+    if isOwnFailure { held.ownFailures.append(line) } else { held.answers.append(line) }
+    if held.ownFailures.count > Self.mostHeld { held.ownFailures.removeFirst() }
+    if held.answers.count > Self.mostHeld { held.answers.removeFirst() }
+  }
+
+  /// The lines that have waited, once the source is a client.
+  private func released() -> [Line] {
+    guard isClient, series.hasHeldLines || !held.answers.isEmpty || !held.ownFailures.isEmpty else { return [] }
+    defer { held = ([], []) }
+    return (series.release() + held.answers + held.ownFailures).sorted { $0.reading.arrival < $1.reading.arrival }
   }
 
   /// A collector's time is nearer to the truth than that of the record's first line.
@@ -106,104 +157,177 @@ final class OutsideLog {
     return reading
   }
 
-  /// A line in the words of a driver or of psql; nil if it belongs to an attempt that has its event.
-  private func answer(_ line: LineContext, _ message: MessageDefinition, _ template: LineTemplate, isQuoted: Bool)
-    -> clock_reading?
-  {
-    guard let kind = message.event else {
+  /// Nil if the line tells of no attempt, of one that has its event, or of a success, which its series holds.
+  private func attempt(
+    in current: inout Current,
+    _ message: (slot: Int32, rule: Dispatcher.Rule)?,
+    _ words: ClientWords,
+    _ finder: inout TraitFinder
+  ) -> Line? {
+    if let message, message.rule.message.event?.isClientFailure != true, !current.traits.has(.writeWorked, &finder) {
+      return success(current.line, message.rule.message.event).map { Line(slot: message.slot, reading: $0) }
+    }
+    let detail: FailureDetail? = detail(of: &current, hasMessage: message != nil, &finder)
+    let hasFailed =
+      detail != nil || current.traits.has(.saysFailure, &finder) && !current.traits.has(.goodTotal, &finder)
+    guard hasFailed, !current.traits.has(.writeWorked, &finder) else { return repetition(&current, words, &finder) }
+    guard let detail else { return ownFailure(&current, words, &finder) }
+    return error(&current, detail, message, words, &finder)
+  }
+
+  // MARK: - The words of servers and drivers
+
+  /// Nil if nothing in the line ties a failure to PostgreSQL.
+  private func detail(of current: inout Current, hasMessage: Bool, _ finder: inout TraitFinder) -> FailureDetail? {
+    let isAnswered = current.traits.has(.loginRefused, &finder) || current.traits.has(.statementError, &finder)
+    if isAnswered || current.traits.has(.serverUnavailable, &finder) { return .serversWords }
+    if current.traits.has(.poolTimeout, &finder) { return .poolTimeout }
+    let isOfSocket = current.traits.has(.connectionError, &finder)
+    guard hasMessage || isOfSocket else { return nil }
+    let port = current.traits.value(of: .namesPort, &finder).flatMap { Int($0) }
+    let detail: FailureDetail = port == nil ? .connection : .address
+    let namesDriver = record.namesDriver || current.traits.has(.namesDriver, &finder)
+    if port.map(DatabasePort.isOfPostgres) == true || hasMessage && (namesDriver || port == nil) { return detail }
+    // `Get "http://registry:5000/v2/": dial tcp 192.0.2.9:5000: connect: connection refused`
+    let isOfOtherService =
+      current.traits.has(.namesOtherMatter, &finder) && !current.traits.has(.namesPostgres, &finder)
+    guard !isOfOtherService else { return nil }
+    return hasMessage || namesDriver || port.map(DatabasePort.isUsual) == true ? detail : nil
+  }
+
+  /// psql's answer, or a driver's line that is no attempt; nil for a line without an event.
+  private func success(_ line: LineContext, _ kind: EventKind?) -> clock_reading? {
+    guard let kind else {
       record.isIgnored = true
       return nil
     }
-    guard kind.isClientFailure else {
-      guard kind == .clientWriteSucceeded || kind == .clientReadSucceeded else { return line.reading }
-      defer { endAttempt() }
-      trial.answers += 1
-      shape.isClient = shape.isClient || trial.answers >= Self.proof
-      return dated(line)
-    }
-    if record.firstError == template.words { record = Record(number: record.number) }
+    guard kind == .clientWriteSucceeded || kind == .clientReadSucceeded else { return line.reading }
+    defer { endAttempt() }
+    answers += 1
+    ownShape.isClient = isClient || answers >= Self.proof
+    return dated(line)
+  }
+
+  /// Nil if the line belongs to an attempt for which another line has said as much.
+  private func error(
+    _ current: inout Current,
+    _ detail: FailureDetail,
+    _ message: (slot: Int32, rule: Dispatcher.Rule)?,
+    _ words: ClientWords,
+    _ finder: inout TraitFinder
+  ) -> Line? {
+    if record.errors.contains(current.template.words) { record = Record(number: record.number) }
+    let earlier: FailureDetail? = record.detail
     if record.stamp != nil {
-      guard record.firstError == nil, !record.isIgnored else { return nil }
-      (record.firstError, record.hasFailed) = (template.words, true)
+      if record.errors.count < Self.mostErrorsOfRecord { record.errors.append(current.template.words) }
+      guard !record.isIgnored, detail > earlier ?? .ownWords else { return nil }
+      record.detail = detail
     }
-    let reading = dated(line)
-    let isRefusal = message.set.contains { $0.field == .reason && Reason($0.value) == .readOnly }
-    guard kind == .clientReadFailed || errors.begins(record.opening ?? template, at: reading.time, isRefusal: isRefusal)
-    else {
-      return nil
+    let reading: clock_reading = dated(current.line)
+    let template: LineTemplate = record.opening ?? current.template
+    let isUnavailable = current.traits.has(.serverUnavailable, &finder)
+    let isLogin = !isUnavailable && current.traits.has(.loginRefused, &finder)
+    let isFirstError: Bool = earlier ?? .ownWords == .ownWords
+    if detail == .serversWords, !isUnavailable, !isLogin {
+      // Any application has errors of statements, so they make no client of it.
+      let key = FailureSeries.answer.rawValue
+      guard failures[key, default: AttemptCounter()].begins(template, at: reading.time) || record.hasEvent else {
+        return nil
+      }
+      return Line(slot: words.failed, reading: reading, series: key)
     }
+    let isRefusal = message?.rule.message.set.contains { $0.field == .reason && Reason($0.value) == .readOnly } == true
+    let isNewAttempt =
+      message?.rule.message.event == .clientReadFailed
+      || isFirstError && errors.begins(template, at: reading.time, isRefusal: isRefusal)
+    guard isNewAttempt || record.hasEvent || detail > bestDetail else { return nil }
+    (bestDetail, record.hasEvent) = (detail, record.stamp != nil)
+    if isNewAttempt { noteFailedAttempt(&current, &finder) }
+    let key: FailureSeries = isLogin ? .login : .error
+    return Line(slot: message?.slot ?? words.unreached, reading: reading, series: key.rawValue)
+  }
+
+  private func noteFailedAttempt(_ current: inout Current, _ finder: inout TraitFinder) {
     // A server's or an agent's own log has these words, too.
-    if !isQuoted { trial.answers += 1 }
+    let isQuoted = current.role == .server && !current.traits.has(.namesDriver, &finder) && !series.hasSteadySeries
+    if !isQuoted { answers += 1 }
     isFailing = true
     let isOwn = !isQuoted && record.stamp != nil && [nil, .client].contains(record.role)
-    shape.isClient = shape.isClient || isOwn || trial.answers >= Self.proof
-    return reading
+    ownShape.isClient = isClient || isOwn || answers >= Self.proof
   }
 
-  /// A line in the client's own words.
-  private func attempt(_ line: LineContext, _ template: LineTemplate, _ traits: [Trait: String], isIndented: Bool)
-    -> (EventKind, clock_reading, series: UInt64?)?
-  {
-    let total = traits[.goodTotal].flatMap { Double($0) }
-    guard total == nil, traits[.saysFailure] != nil, traits[.writeWorked] == nil else {
-      let isAside = template.isEmpty || traits[.namesOtherMatter] != nil || record.hasFailed && total == nil
-      return isAside ? nil : repetition(line, template, traits, total: total)
+  // MARK: - The client's own words
+
+  private func ownFailure(_ current: inout Current, _ words: ClientWords, _ finder: inout TraitFinder) -> Line? {
+    let isUnconnected =
+      current.traits.has(.connectionError, &finder) && !current.traits.has(.namesOtherMatter, &finder)
+    guard record.detail == nil, !current.isIndented, case let reading = dated(current.line) else { return nil }
+    if record.stamp != nil { record.detail = .ownWords }
+    if isUnconnected { refusedConnections += 1 }
+    if !isClient {
+      ownShape.isClient = refusedConnections >= Self.proof || reading.time.map(series.isAnyOverdue) == true
     }
-    guard !record.hasFailed, !isIndented, case let reading = dated(line) else { return nil }
-    record.hasFailed = record.stamp != nil
-    if let time = reading.time, series.values.contains(where: { $0.isOverdue(at: time) }) { shape.isClient = true }
-    if traits[.connectionError] != nil, traits[.namesOtherMatter] == nil { refusedConnections += 1 }
-    shape.isClient = shape.isClient || refusedConnections >= Self.proof
-    return failures.begins(template, at: reading.time) ? (.clientFailed, reading, nil) : nil
+    let key: UInt64 = (isUnconnected ? FailureSeries.connection : .other).rawValue
+    guard failures[key, default: AttemptCounter()].begins(current.template, at: reading.time) else { return nil }
+    return Line(slot: words.failed, reading: reading, series: key)
   }
 
-  private func repetition(_ line: LineContext, _ template: LineTemplate, _ traits: [Trait: String], total: Double?)
-    -> (EventKind, clock_reading, series: UInt64?)?
-  {
+  /// Adds a line to its series; only a total that stands still is returned, as a failure.
+  private func repetition(_ current: inout Current, _ words: ClientWords, _ finder: inout TraitFinder) -> Line? {
+    let total: Double? = current.traits.value(of: .goodTotal, &finder).flatMap { Double($0) }
+    guard !current.template.isEmpty, record.detail == nil || total != nil else { return nil }
+    let isWorded = total != nil || current.traits.has(.saysSuccess, &finder)
+    var key: UInt64 = current.template.words
+    if isWorded {
+      let says = (write: current.traits.has(.saysWrite, &finder), read: current.traits.has(.saysRead, &finder))
+      key = LineTemplate.series(saysWrite: says.write, saysRead: says.read, isTotal: total != nil)
+    }
+    var line = Line(slot: words.succeeded, reading: dated(current.line), series: key)
     // The shares of reads and writes in a total are all zero while nothing works.
-    let key = total == nil ? LineTemplate.series(saying: traits, or: template) : 0
-    if series[key] == nil, series.count >= Self.mostSeries { series = series.filter { $0.value.count >= Self.proof } }
-    let isWorded = traits[.saysSuccess] != nil || total != nil
-    guard var own = series[key] ?? (isWorded || series.count < Self.mostSeries ? LineSeries(isWorded: isWorded) : nil)
+    guard
+      let own = series.find(total == nil ? key : 0, isWorded: isWorded, for: line, current.line.text, current.template)
     else { return nil }
-    defer { series[key] = own }
-    if exchange(&own.record, with: record.number) == record.number { record = Record(number: record.number) }
-    own.ends = (own.ends?.first ?? template, template)
-    var reading = dated(line)
-    let isReturn = isWorded && total != 0 && exchange(&isFailing, with: false)
-    if isWorded { endAttempt() }
-    let isTelling = isWorded && own.count >= Self.proof && traits[.saysWrite] ?? traits[.namesPostgres] != nil
-    shape.isClient = shape.isClient || isTelling || isWorded && reading.time.map(own.isOverdue) == true
-    if !shape.isClient, !isWorded, own.count >= Self.proof, let time = reading.time {
-      shape.isClient = series.values.contains { own.replaces($0, at: time) }
-    }
-    if let total, !own.advances(to: total) { return (.clientFailed, reading, nil) }
-    let isKept = own.add(at: reading.time)
-    // Of a fast client's excerpt, thinning would leave too few lines to show a series.
-    guard isKept && reading.time != nil || isReturn || own.count <= Self.proof * 2 else {
-      if reading.time != nil { own.skipped += 1 }
+    if current.traits.has(.namesOtherMatter, &finder) {
+      if !isWorded { series.drop(key) }
       return nil
     }
-    reading.skipped = UInt16(clamping: exchange(&own.skipped, with: 0))
-    return (.clientSucceeded, reading, key)
+    if exchange(&own.record, with: record.number) == record.number {
+      record = Record(number: record.number)
+      line.reading = dated(current.line)
+    }
+    let isReturn = isWorded && total != 0 && exchange(&isFailing, with: false)
+    if isWorded { endAttempt() }
+    if !isClient { ownShape.isClient = showsClient(own, at: line.reading.time, &current, &finder) }
+    if let total, !own.advances(to: total) {
+      return Line(slot: words.failed, reading: line.reading, series: FailureSeries.total.rawValue)
+    }
+    series.add(line, current.line.text, current.template, to: own, isNeeded: isReturn)
+    return nil
+  }
+
+  private func showsClient(_ own: LineSeries, at time: Int64?, _ current: inout Current, _ finder: inout TraitFinder)
+    -> Bool
+  {
+    if own.isWorded, time.map(own.isOverdue) == true { return true }
+    guard own.count >= Self.proof else { return false }
+    guard own.isWorded else { return time.map { series.isReplacement(own, at: $0) } ?? false }
+    return current.traits.has(.saysWrite, &finder) || current.traits.has(.namesPostgres, &finder)
   }
 
   private func endAttempt() {
     record = Record(number: record.number)
-    (errors, failures) = (AttemptCounter(), AttemptCounter())
-  }
-
-  /// From now on, a source that is no probe is searched only for errors.
-  private func endTrial() {
-    shape.isSkimmed = !trial.showsProbe(with: series.values, isClient: shape.isClient)
-    if shape.isSkimmed { held = [] }
-    for key in series.keys { series[key]?.recent = (0, 0) }
-    trial = ProbeTrial()
+    errors = AttemptCounter()
+    if !failures.isEmpty { failures = [:] }
   }
 }
 
+/// The kinds of failures that are counted apart.
+private enum FailureSeries: UInt64 {
+  case error, login, answer, connection, total, other
+}
+
 extension clock_reading {
-  fileprivate var time: Int64? { (Stamp(own) ?? Stamp(outer))?.milliseconds }
+  var time: Int64? { (Stamp(own) ?? Stamp(outer))?.milliseconds }
 }
 
 extension Recognizer {

@@ -32,8 +32,6 @@ struct RemarkReader {
     "DETAIL": .reason, "HINT": .reason, "CONTEXT": .statement, "STATEMENT": .statement, "QUERY": .statement,
   ]
 
-  /// How many lines have told of trouble, with or without an event.
-  private(set) var notices = 0
   /// Whether the next line is read without regard to earlier ones.
   var isAtRest: Bool { record == nil && !isInTraceback }
   var awaitsReason: Bool { record != nil }
@@ -114,7 +112,6 @@ struct RemarkReader {
     -> (event: Event?, isKnown: Bool)
   {
     guard let matches = matches(found, line.text, isError: isError, recognizer) else { return (nil, false) }
-    notices += 1
     let rule = matches.whole.first { !$0.rule.isReason && !($0.isQuoted && $0.rule.rank == .harmless) }
     let kind = matches.reduce(rule == nil && !found.isClaimed ? found.text.bytes.wording : UInt64(found.slot)) {
       $0 &* 31 &+ UInt64($1.number)

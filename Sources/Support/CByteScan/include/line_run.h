@@ -2,7 +2,6 @@
 #pragma once
 
 #include "head_steps.h"
-#include "idle_lines.h"
 #include "record_head.h"
 #include "retention.h"
 #include "line_message.h"
@@ -33,7 +32,6 @@ struct line_source {
   struct time_cache minute;
   struct message_cache message;
   struct clock_sampler clock;
-  struct idle_lines idle;
   int64_t lines;
   int64_t events;
   int64_t recognized_lines;

@@ -11,8 +11,10 @@ struct ClientSources: Sendable {
     var isPresumed = false
     /// Whether the lines that were taken for its successes also appear while no server is primary.
     var isContradicted = false
-    /// Whether its errors name a host that no log of the cluster has.
-    var namesOtherHost = false
+    /// The host in its errors, if no log of the cluster has it.
+    var otherHost: String?
+    /// Whether its failures are in its own words, or in those of a driver that it may use for another database.
+    var mayUseOtherService = false
     /// Its last line, if it has no times and ends in attempts that keep failing.
     var lastingFailure: Event?
     /// Whether its container has exited with code 0 after its last line.
@@ -21,8 +23,23 @@ struct ClientSources: Sendable {
 
   private(set) var clients: [SourceID: Client] = [:]
 
+  /// The sources that log writes at a steady pace, whether or not anything ties them to the cluster.
+  private(set) var writers: [SteadyWriter] = []
+  /// Those of them that have never failed, and so prove nothing but that writes went on.
+  private var witnesses: [SteadyWriter] = []
+  /// The arrivals of the server's answers that are part of an outage.
+  private var lastingAnswers: Set<Int> = []
+
   /// After so many failed connections, a client is one that tries again.
   static let fewestRetries = 5
+  /// Fewer failures may be those of one broken connection.
+  static let fewestFailures = 3
+
+  /// A writer that went on at an instant, although nothing ties it to the cluster.
+  func witness(at instant: Instant) -> SourceID? { witnesses.first { $0.works(at: instant) }?.lastWrite.source }
+
+  /// Whether a failure is an answer of the server that concerns only its client.
+  func isOwnMistake(_ failure: Event) -> Bool { failure.isAnswerOfServer && !lastingAnswers.contains(failure.arrival) }
 
   /// Marks the attempts of each client as writes or reads, and removes the lines that prove nothing.
   ///
@@ -50,40 +67,59 @@ struct ClientSources: Sendable {
     var removed = Set<Int>()
     let placesBySource = Dictionary(grouping: own) { events[$0].event.source }
     let destinations = placesBySource.mapValues { hosts.destination(of: $0.map { events[$0] }) }
-    let hasOwnClient = cluster.tracks.clients.isObserved || destinations.values.contains(.cluster)
+    let hasOwnClient = cluster.tracks.clients.isObserved || destinations.values.contains { $0.whole == .cluster }
     for (source, places) in placesBySource {
       guard let outsider = sources[source]?.outsider else { continue }
+      let (whole, otherHosts) = destinations[source] ?? (.unknown, [])
       // A failure that names another host says nothing about the cluster, whichever client logged it.
-      let elsewhere = outsider.isGiven ? [] : Set(places.filter { hosts.isAboutOtherService(events[$0].event) })
+      let elsewhere = Set(
+        places.filter { place in
+          let line: Event = events[place].event
+          let isOfOtherDatabase: Bool = whole != .other && line.traits[.namesHost].map(otherHosts.contains) == true
+          return !outsider.isGiven && (isOfOtherDatabase || hosts.isAboutOtherService(line))
+        }
+      )
       removed.formUnion(elsewhere)
       let lines = places.filter { !elsewhere.contains($0) }.map { events[$0] }
-      let namesForeignService = lines.prefix(100).contains { line in
-        foreign.contains { line.event[.error]?.contains("\"\($0.withoutReplicaNumber)\"") == true }
-      }
+      let namedHosts = Set(lines.compactMap { $0.event.traits[.namesHost]?[...] })
+      let namesForeignService = whole != .cluster && foreign.contains { namedHosts.contains($0.withoutReplicaNumber) }
       guard !lines.isEmpty, !namesForeignService else { continue }
       // The only writer of a project probably knows the cluster by an alias.
       let mayUseAlias = !hasOwnClient && outsider.use == .writes
-      let destination = destinations[source].flatMap { mayUseAlias ? nil : $0 } ?? .unknown
+      let destination = mayUseAlias ? .unknown : whole
       let otherFailures = elsewhere.map { events[$0].at }.sorted()
       let test = ClientTest(lines, failingElsewhereAt: otherFailures, saying: outsider, to: destination, against: stops)
       clients[source] = test.client()
+      if destination == .other, !outsider.isGiven { clients[source]?.otherHost = otherHosts.min() }
+      if let writer = test.steadyWriter {
+        writers.append(writer)
+        if clients[source] == nil { witnesses.append(writer) }
+      }
       clients[source]?.hasFinished = cleanExits.contains { exit in
         exit.event.arrival > lines[lines.count - 1].event.arrival
           && exit.event[.name]?.isContainer(ofSource: sources[source]?.name ?? "") == true
       }
     }
+    writers.sort { $0.lastWrite.source < $1.lastWrite.source }
+    witnesses.sort { $0.lastWrite.source < $1.lastWrite.source }
     for (source, places) in placesBySource {
       let client = clients[source]
+      let others = writers.filter { $0.lastWrite.source != source }
+      let lines = places.filter { !removed.contains($0) }.map { events[$0] }
+      let answers = ServerAnswers(in: lines, logsWrites: client?.use == .writes)
+      let lasting = answers.lasting.filter { line in !others.contains { $0.works(at: line.at) } }
+      lastingAnswers.formUnion(lasting.map(\.event.arrival))
       for place in places {
         let isFalseSuccess = client?.isContradicted == true && !events[place].event.kind.isClientFailure
         guard !isFalseSuccess, let kind = client?.use.kind(of: events[place].event, isAlone: isAlone) else {
           removed.insert(place)
           continue
         }
-        // An error from PostgreSQL itself shows that the server is reachable and running, so it is no outage.
-        let isOwnMistake =
-          events[place].event.isAnswerOfServer && sources[source]?.outsider?.isGiven != true && !isAlone
-        events[place].event = events[place].event.meaning(isOwnMistake ? .clientFailed : kind).ofClient
+        let line: TimedEvent = events[place]
+        let isBesideWriter = kind == .clientWriteFailed && witness(at: line.at) != nil && !stops.isNearOutage(line.at)
+        let isOnlyWitness = sources[source]?.outsider?.isGiven == true || isAlone
+        let isNoOutage = !isOnlyWitness && (isOwnMistake(line.event) || isBesideWriter)
+        events[place].event = line.event.meaning(isNoOutage ? .clientFailed : kind).ofClient
       }
     }
     if !removed.isEmpty { events = events.indices.filter { !removed.contains($0) }.map { events[$0] } }
@@ -109,11 +145,4 @@ extension ClientUse {
 extension String {
   /// The service `db` for Compose's prefix `db-1`.
   var withoutReplicaNumber: Substring { hasSuffix("-1") || hasSuffix("_1") ? dropLast(2) : self[...] }
-}
-
-extension Event {
-  /// Whether a client's failure is the server's answer about a login, a role, a database or a row.
-  var isAnswerOfServer: Bool {
-    kind.isClientFailure && [Trait.statementError, .loginRefused, .ownLimit, .missingDatabase].contains(where: shows)
-  }
 }

@@ -53,8 +53,8 @@ struct ClientTest {
   func client() -> ClientSources.Client? {
     var client = ClientSources.Client(use: outsider.use, by: lines.first { !$0.event.kind.isClientFailure } ?? lines[0])
     if outsider.use == .untimed { client.lastingFailure = lastingFailure }
+    client.mayUseOtherService = outsider.use == .unclear && !outsider.speaksPostgres
     if outsider.isGiven { return client }
-    client.namesOtherHost = destination == .other
     guard [.writes, .unclear].contains(outsider.use) else { return outsider.isTied ? client : nil }
 
     if outsider.use == .writes, contradictions(in: stops.vacancies) > 0 {
@@ -69,13 +69,21 @@ struct ClientTest {
     var hasWeakerTie: Bool { blamesCluster || startsWithCluster || followsCluster && !endsInFailure }
     guard isKnownByDriver || failsWithCluster || isConsistent && hasWeakerTie else {
       // The client may write to another database, so its lasting failure raises a question but proves no outage.
-      client.use = .unclear
+      (client.use, client.mayUseOtherService) = (.unclear, true)
       return isConsistent && mayFailWithCluster ? client : nil
     }
     if outsider.use == .unclear, followsCluster, waitsForEachPromotion {
       (client.use, client.isPresumed) = (.writes, true)
     }
+    client.mayUseOtherService = client.use == .unclear && !isKnownByDriver
     return client
+  }
+
+  /// Nil unless the source says that it writes, and has never done so while the cluster could not.
+  var steadyWriter: SteadyWriter? {
+    guard outsider.use == .writes, destination != .other, contradictions(in: stops.vacancies + stops.blockades) == 0
+    else { return nil }
+    return SteadyWriter(lines.filter { !$0.event.kind.isClientFailure }, logEnd: stops.logEnd)
   }
 
   // MARK: - Contradiction
@@ -213,9 +221,7 @@ struct ClientTest {
   private var lastingFailure: Event? {
     let events = lines.map(\.event)
     let lastSuccess = events.filter { !$0.kind.isClientFailure }.map(\.arrival).max()
-    // A client that logs only errors may have recovered unseen if a primary, a proxy or a pooler came back.
-    let mayHaveRecovered = stops.showsReturn && !outsider.endsInErrors
-    guard let worked = lastSuccess ?? (mayHaveRecovered ? nil : Int.min) else { return nil }
+    let worked = lastSuccess ?? .min
     // A session that a failover ends does not reconnect, whereas each run of psql is a new attempt.
     let later = events.filter { $0.arrival > worked }
     let retries = later.count { $0.kind != .clientWriteFailed || $0.reason == .readOnly }

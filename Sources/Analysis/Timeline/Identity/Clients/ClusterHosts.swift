@@ -1,7 +1,7 @@
 import Algorithms
 import Model
 
-/// Tells by the host in a client's errors whether it connects to the cluster.
+/// Tells by the address in a client's failures whether it connects to the cluster.
 struct ClusterHosts {
   enum Destination {
     case cluster, other, unknown
@@ -11,8 +11,13 @@ struct ClusterHosts {
   /// The services of proxies and poolers.
   private let entrances: [String]
 
-  /// A client's errors repeat, so a few of them name all of its hosts.
-  private static let mostErrors = 20
+  /// A host whose name has one of these words may be an entrance without a log.
+  private static let entranceWords: Set<Substring> = ["localhost", "lb", "proxy", "pooler", "vip"]
+  /// A host whose name has no other words may be an alias of any database.
+  private static let plainWords: Set<Substring> = [
+    "db", "database", "pg", "postgres", "postgresql", "patroni", "cluster", "primary", "master", "leader", "rw", "ha",
+    "write", "writer", "main", "host", "docker", "internal", "local",
+  ]
 
   init(_ cluster: ClusterTracks) {
     self.cluster = cluster
@@ -24,59 +29,51 @@ struct ClusterHosts {
     }
   }
 
-  func destination(of lines: [TimedEvent]) -> Destination {
-    let errors = lines.map(\.event).filter(\.kind.isClientFailure).suffix(Self.mostErrors)
-    let words = Set(errors.flatMap { $0.text.split { !$0.isLetter && !$0.isNumber && $0 != "-" && $0 != "_" } })
-    if words.contains(where: { $0.first?.isLetter == true && isEntrance(String($0)) }) { return .cluster }
+  /// Where one client's failures lead, and the hosts among them that are not the cluster's.
+  func destination(of lines: [TimedEvent]) -> (whole: Destination, otherHosts: Set<String>) {
+    let failures: [Event] = lines.map(\.event).filter(\.kind.isClientFailure)
+    let hosts = Set(failures.compactMap { $0.traits[.namesHost] })
     // Only in a Compose project are hosts named like their logs.
-    guard errors.first.flatMap({ cluster.log.sources[$0.source] })?.isOfCompose == true else { return .unknown }
-    let hosts = errors.compactMap { $0[.error].flatMap(Self.host) }
-    let mayBeCluster = hosts.contains { host in
-      mayBelongToCluster(host) || entrances.contains { $0.isContainer(ofSource: host) }
+    let isOfCompose: Bool = failures.first.flatMap { cluster.log.sources[$0.source] }?.isOfCompose == true
+    let others: Set<String> = isOfCompose ? hosts.filter { !mayBelongToCluster($0) } : []
+    if hosts.contains(where: isEntrance) || failures.suffix(1).contains(where: mentionsEntrance) {
+      return (.cluster, others)
     }
-    return hosts.isEmpty || mayBeCluster ? .unknown : .other
+    return (hosts.isEmpty || others != hosts ? .unknown : .other, others)
   }
 
-  /// Whether a failure in a client's own words names a host that is not the cluster's: "cannot reach storage:9000".
+  /// Whether a failure in a client's own words names an address that is not the cluster's: "cannot reach storage:9000".
   func isAboutOtherService(_ line: Event) -> Bool {
-    guard line.kind == .clientFailed, !line.shows(.namesPostgres), !line.shows(.namesDriver) else { return false }
-    let words = line.text.prefix(400).split { $0.isWhitespace || "\"'=(),/".contains($0) }
-    let hosts = words.adjacentPairs().compactMap { lead, word -> String? in
-      let parts = word.split(separator: ":")
-      guard Self.wordsBeforeAddress.contains(lead.lowercased()), parts.count == 2, word.first?.isLetter == true,
-        let port = Int(parts[1].prefix(while: \.isNumber)), !Self.usualPorts.contains(port)
-      else { return nil }
-      return String(parts[0])
-    }
-    return !hosts.isEmpty && !hosts.contains { mayBelongToCluster($0) || isEntrance($0) }
+    guard line.kind == .clientFailed, !line.shows(.namesPostgres), !line.shows(.namesDriver),
+      let host = line.traits[.namesHost], let port = line.namedPort
+    else { return false }
+    return !DatabasePort.isUsual(port) && !mayBelongToCluster(host)
   }
 
-  private static let wordsBeforeAddress: Set = ["tcp", "to", "reach", "host", "addr", "address", "endpoint", "connect"]
-  /// Of PostgreSQL, PgBouncer, and HAProxy in Patroni's examples.
-  private static let usualPorts: Set = [5432, 5433, 6432, 5000, 5001]
+  /// Whether a name says no more than "the database".
+  static func mayBeAlias(_ host: String) -> Bool { words(of: host).allSatisfy(plainWords.contains) }
+
+  private func mentionsEntrance(_ failure: Event) -> Bool {
+    let words = failure.text.split { !$0.isLetter && !$0.isNumber && $0 != "-" && $0 != "_" }
+    return words.contains { $0.first?.isLetter == true && isEntrance(String($0)) }
+  }
 
   private func isEntrance(_ host: String) -> Bool {
-    entrances.contains { $0 == host || $0.isContainer(ofSource: host) && mayBelongToCluster(host) }
+    entrances.contains { $0 == host || $0.isContainer(ofSource: host) && resemblesCluster(host) }
   }
 
-  /// Whether a host may be the cluster's; a proxy may have no log, and an IP address may be any host's.
   private func mayBelongToCluster(_ host: String) -> Bool {
-    let words: [Substring] = host.lowercased().split { !$0.isLetter }
-    return words.isEmpty || !Set(words).isDisjoint(with: ["localhost", "lb", "proxy", "pooler"])
+    resemblesCluster(host) || entrances.contains { $0 == host || $0.isContainer(ofSource: host) }
+  }
+
+  /// A proxy may have no log, and an IP address may be any host's.
+  private func resemblesCluster(_ host: String) -> Bool {
+    let words: [Substring] = Self.words(of: host)
+    return words.isEmpty || host.contains(":") || words.contains(where: Self.entranceWords.contains)
       || ComponentRole(entranceNamed: host) != nil || cluster.log.directory.canonical(host) != nil
   }
 
-  /// The host in an error of libpq, psycopg or the JDBC driver.
-  private static func host(in error: String) -> String? {
-    if let lead = error.firstRange(of: "Connection to "), error.contains(" refused") {
-      return String(error[lead.upperBound...].prefix { $0 != ":" && $0 != " " })
-    }
-    let parts = error.split { $0 == "\"" || $0 == "'" || $0 == "\\" }
-    guard parts.count > 1, ["server at ", "host name ", "resolve host "].contains(where: parts[0].hasSuffix) else {
-      return nil
-    }
-    return String(parts[1])
-  }
+  private static func words(of host: String) -> [Substring] { host.lowercased().split { !$0.isLetter } }
 }
 
 extension Source {

@@ -29,8 +29,6 @@ struct ShownStops {
   let opening: Window?
   /// How often a proxy without times was started again.
   let undatedRestarts: Int
-  /// Whether any line shows that a primary, a proxy or a pooler began to work.
-  let showsReturn: Bool
   let logEnd: Instant
 
   init(_ cluster: Observations, until end: Instant) {
@@ -67,7 +65,12 @@ struct ShownStops {
     opening = cluster.tracks.startup?.to.map { Window(from: $0 - ProxyTime.reconnection - Slack.step, to: $0) }
     logEnd = end
     undatedRestarts = max(0, cluster.tracks.proxies.undated.restarts.count - cluster.tracks.stackStops.count)
-    showsReturn = occurrences.contains(.leaderAcquired, .serverReady, .proxyStarting, .proxyServerUp, .poolerStarting)
+  }
+
+  /// Whether the cluster's own lines explain a failure at this instant.
+  func isNearOutage(_ instant: Instant) -> Bool {
+    let begun = outages[..<outages.partitioningIndex { $0.at > instant + PatroniDefaults.ttl }]
+    return begun.suffix(4).contains { $0.end.map { instant <= $0 + ProxyTime.reconnection } ?? true }
   }
 
   /// A frozen leader logs nothing, so it stopped within a round of its last heartbeat.

@@ -102,8 +102,13 @@ public struct LogCoverage: Sendable {
 
   /// For how long the sources of the same file went on after a line, in seconds.
   public func silence(after line: Occurrence) -> Double {
-    let neighbours = inputs[line.source].flatMap { sourcesByInput[$0] } ?? []
-    return neighbours.compactMap { times(of: SourceID($0)).last }.max()?.seconds(since: line.at) ?? 0
+    end(ofFileOf: line.source)?.seconds(since: line.at) ?? 0
+  }
+
+  /// The last time of any source in the same file.
+  func end(ofFileOf source: SourceID) -> Instant? {
+    let neighbours = inputs[source].flatMap { sourcesByInput[$0] } ?? []
+    return neighbours.compactMap { times(of: SourceID($0)).last }.max()
   }
 
   /// When the file of a line ends; without a line, nothing was heard.

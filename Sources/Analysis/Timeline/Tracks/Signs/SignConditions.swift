@@ -66,5 +66,10 @@ extension Occurrence {
   }
 
   /// Whether a client's error is about its own statement, which only a server that accepts writes can answer.
-  public var isStatementError: Bool { shows(.statementError) }
+  public var isStatementError: Bool { event.isStatementError }
+
+  /// Whether a client's failure is an answer that only a working server gives.
+  package var isAnswerOfServer: Bool { event.isAnswerOfServer }
+  package var isRefusedLogin: Bool { event.isRefusedLogin }
+  package var answerOfServer: String? { event.answerOfServer }
 }
