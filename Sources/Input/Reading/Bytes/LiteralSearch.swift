@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Finds some hundred literals in one pass over a text, at a cost that does not depend on how varied the texts are.
@@ -8,68 +9,62 @@ struct LiteralSearch {
   typealias Groups = UInt128
 
   private struct Literal {
+    /// The offset of the last byte of its key.
+    let keyEnd: Int
     /// In `bytes`.
     let range: Range<Int>
-    /// The offset of the last of the three bytes by which it is in its bucket.
-    let keyEnd: Int
     let group: Groups
   }
 
   private var bytes: [UInt8] = []
-  /// In the order of their buckets.
-  private var literals: [Literal] = []
-  /// For each bucket, the position of its first literal plus one; 0 if it has none.
-  private var starts: [UInt16] = Array(repeating: 0, count: 1 << bucketBits)
-  /// The bucket of each literal.
-  private var buckets: [Int] = []
+  /// By four of their bytes, folded; by three for the shortest.
+  private var literals: [UInt32: [Literal]] = [:]
+  private var filter = KeyFilter()
+  /// Capitals become small letters, and all other ASCII characters but digits become a blank.
+  private let folding: [UInt8] = (0...255).map { (byte: UInt8) in
+    byte.isLetter ? byte | 0x20 : byte.isDigit || byte >= 0x80 ? byte : .blank
+  }
 
-  private static var bucketBits: Int { 15 }
-  private static let keyLength: Int = TraitDefinition.shortestLiteral
+  private static let keyLength: Int = 4
   /// The bytes of logs, the most frequent first.
   private static let frequent: [UInt8] = Array(" 0etsroa1inc2lpd5mu".utf8)
-  private static let folding: [UInt8] = (0...255).map { (byte: UInt8) in
-    if byte.isCapital { return byte | 0x20 }
-    return byte.isLetter || byte.isDigit || byte >= 0x80 ? byte : .blank
-  }
 
   /// Each text has at least three bytes.
   init(_ texts: [(text: [UInt8], group: Groups)]) {
-    var placed: [(bucket: Int, literal: Literal)] = []
-    for (text, group) in texts.prefix(Int(UInt16.max) - 1) {
-      let (key, end) = Self.rarestKey(in: text.map { Self.folding[Int($0)] })
-      placed.append(
-        (Self.bucket(of: key), Literal(range: bytes.count..<bytes.count + text.count, keyEnd: end, group: group))
-      )
+    let symbols: [UInt8] = Array(folding.uniqued())
+    for (text, group) in texts {
+      let (range, folded) = (bytes.count..<bytes.count + text.count, text.map { folding[Int($0)] })
+      let (key, end) = Self.rarestKey(in: folded)
+      literals[key, default: []].append(Literal(keyEnd: end, range: range, group: group))
+      // A literal of three bytes may stand behind any byte.
+      let befores: [UInt8] = text.count < Self.keyLength ? symbols : [0]
+      for before in befores { filter.insert(UInt64(key | UInt32(before) << 24)) }
       bytes += text.map(Self.lowercased)
     }
-    placed.sort { $0.bucket < $1.bucket }
-    (literals, buckets) = (placed.map(\.literal), placed.map(\.bucket))
-    for position in buckets.indices.reversed() { starts[buckets[position]] = UInt16(position + 1) }
   }
 
   /// The groups of which the text has a literal.
   func groups(in text: Span<UInt8>) -> Groups {
-    let folding: [UInt8] = Self.folding
-    let (folded, firsts) = (folding.span, starts.span)
+    let (folded, keys) = (folding.span, filter.words.span)
     var found: Groups = 0
-    var key = UInt32(UInt8.blank)
+    var key: UInt32 = 0x2020_2020
     for position in text.indices {
       key = key << 8 | UInt32(folded[Int(text[position])])
-      let first: UInt16 = firsts[Self.bucket(of: key)]
-      if first != 0 { found |= groups(from: Int(first) - 1, in: text, keyEnd: position) }
+      if KeyFilter.mayContain(UInt64(key), in: keys) { found |= groups(withKey: key, endingAt: position, in: text) }
     }
-    let first: UInt16 = firsts[Self.bucket(of: key << 8 | UInt32(UInt8.blank))]
-    return first == 0 ? found : found | groups(from: Int(first) - 1, in: text, keyEnd: text.count)
+    key = key << 8 | UInt32(UInt8.blank)
+    guard KeyFilter.mayContain(UInt64(key), in: keys) else { return found }
+    return found | groups(withKey: key, endingAt: text.count, in: text)
   }
 
-  /// Tries the literals of one bucket.
   @inline(never)
-  private func groups(from first: Int, in text: Span<UInt8>, keyEnd: Int) -> Groups {
-    var (found, position): (Groups, Int) = (0, first)
-    while position < literals.count, buckets[position] == buckets[first] {
-      let literal: Literal = literals[position]
-      if has(literal, at: keyEnd - literal.keyEnd, in: text) { found |= literal.group }
-      position += 1
+  private func groups(withKey key: UInt32, endingAt keyEnd: Int, in text: Span<UInt8>) -> Groups {
+    var found: Groups = 0
+    for literal in literals[key] ?? [] where has(literal, at: keyEnd - literal.keyEnd, in: text) {
+      found |= literal.group
+    }
+    for literal in literals[key & 0xFF_FFFF] ?? [] where has(literal, at: keyEnd - literal.keyEnd, in: text) {
+      found |= literal.group
     }
     return found
   }
@@ -77,29 +72,21 @@ struct LiteralSearch {
   private func has(_ literal: Literal, at start: Int, in text: Span<UInt8>) -> Bool {
     for offset in 0..<literal.range.count {
       let wanted: UInt8 = bytes[literal.range.lowerBound + offset]
-      guard text.indices.contains(start + offset) else {
-        if wanted == .blank { continue }
-        return false
-      }
-      let byte: UInt8 = text[start + offset]
-      guard wanted == (wanted == .blank ? Self.folding[Int(byte)] : Self.lowercased(byte)) else { return false }
+      let byte: UInt8 = text.indices.contains(start + offset) ? text[start + offset] : .blank
+      guard wanted == (wanted == .blank ? folding[Int(byte)] : Self.lowercased(byte)) else { return false }
     }
     return true
   }
 
   private static func lowercased(_ byte: UInt8) -> UInt8 { byte.isCapital ? byte | 0x20 : byte }
 
-  @inline(__always)
-  private static func bucket(of key: UInt32) -> Int { Int(((key << 8) &* 0x9E37_79B1) >> (32 - bucketBits)) }
-
   private static func rarestKey(in literal: [UInt8]) -> (key: UInt32, end: Int) {
-    var best: (key: UInt32, end: Int, rarity: Int) = (0, 0, -1)
-    let rarities: [Int] = literal.map { frequent.firstIndex(of: $0) ?? frequent.count }
-    for end in keyLength - 1..<literal.count {
-      let rarity: Int = rarities[end - 2] + rarities[end - 1] + rarities[end]
-      guard rarity > best.rarity else { continue }
-      best = (UInt32(literal[end - 2]) << 16 | UInt32(literal[end - 1]) << 8 | UInt32(literal[end]), end, rarity)
+    var best: (end: Int, rarity: Int) = (literal.count - 1, -1)
+    let rarities: [Int] = literal.count > keyLength ? literal.map { frequent.firstIndex(of: $0) ?? frequent.count } : []
+    for end in rarities.indices.dropFirst(keyLength - 1) {
+      let rarity: Int = rarities[end - keyLength + 1...end].reduce(0, +)
+      if rarity > best.rarity { best = (end, rarity) }
     }
-    return (best.key, best.end)
+    return (literal[...best.end].suffix(keyLength).reduce(0) { $0 << 8 | UInt32($1) }, best.end)
   }
 }

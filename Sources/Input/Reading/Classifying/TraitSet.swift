@@ -6,7 +6,8 @@ struct TraitSet: OptionSet, Sendable {
 
   init(rawValue: UInt128) { self.rawValue = rawValue }
 
-  init(_ trait: Trait) { rawValue = 1 << UInt128(trait.number) }
+  @inline(__always)
+  init(_ trait: Trait) { rawValue = 1 &<< UInt128(truncatingIfNeeded: trait.number) }
 
   init(_ traits: some Sequence<Trait>) { rawValue = traits.reduce(0) { $0 | TraitSet($1).rawValue } }
 

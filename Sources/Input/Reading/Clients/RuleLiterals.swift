@@ -20,6 +20,7 @@ struct RuleLiterals {
   private var longLiterals: [[UInt8]] = []
   /// An open hash table. Each literal is in it with `step` shifts in a row, so that a search can advance by so many bytes.
   private var entries: [Entry] = Array(repeating: Entry(), count: 1 << tableBits)
+  private var filter = KeyFilter()
   /// The groups that every line is taken to have, as one of their messages needs no literal.
   private var unconditional: Groups = 0
 
@@ -101,6 +102,7 @@ struct RuleLiterals {
     let first: Int = (text.count - Self.keyLength - Self.step + 1) / 2
     for shift in first..<first + Self.step {
       let key: UInt64 = text[shift..<shift + Self.keyLength].reversed().reduce(0) { $0 << 8 | UInt64($1) }
+      filter.insert(key)
       var place: Int = Self.place(of: key)
       while entries[place].key != 0 { place = (place + 1) % entries.count }
       entries[place] = Entry(key: key, literal: Int32(longLiterals.count), shift: Int32(shift))
@@ -109,26 +111,29 @@ struct RuleLiterals {
   }
 
   private func hasLongLiteral(in line: LineText) -> Bool {
-    let table: Span<Entry> = entries.span
+    let keys: Span<UInt64> = filter.words.span
     var position = 0
     while position + Self.keyLength <= line.count {
       let key: UInt64 = load_word(line.start + position)
-      var place: Int = Self.place(of: key)
-      while table[place].key != 0 {
-        if table[place].key == key, has(table[place], at: position, in: line) { return true }
-        place = (place + 1) & (1 << Self.tableBits - 1)
-      }
+      if KeyFilter.mayContain(key, in: keys), hasLiteral(withKey: key, at: position, in: line) { return true }
       position += Self.step
     }
     return false
   }
 
   @inline(never)
-  private func has(_ entry: Entry, at position: Int, in line: LineText) -> Bool {
-    let start: Int = position - Int(entry.shift)
-    return start >= 0 && line.bytes[start...].starts(with: longLiterals[Int(entry.literal)])
+  private func hasLiteral(withKey key: UInt64, at position: Int, in line: LineText) -> Bool {
+    var place: Int = Self.place(of: key)
+    while case let entry = entries[place], entry.key != 0 {
+      let start: Int = position - Int(entry.shift)
+      if entry.key == key, start >= 0, line.bytes[start...].starts(with: longLiterals[Int(entry.literal)]) {
+        return true
+      }
+      place = (place + 1) % entries.count
+    }
+    return false
   }
 
   @inline(__always)
-  private static func place(of key: UInt64) -> Int { Int((key &* 0x9E37_79B9_7F4A_7C15) >> UInt64(64 - tableBits)) }
+  private static func place(of key: UInt64) -> Int { Int((key &* 0xC2B2_AE3D_27D4_EB4F) >> UInt64(64 - tableBits)) }
 }

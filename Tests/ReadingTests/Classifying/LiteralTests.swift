@@ -1,0 +1,58 @@
+import CByteScan
+import Model
+@testable import Reading
+import TestSupport
+import Testing
+
+@Suite("A line is passed over only if it has no literal")
+struct LiteralTests {
+  @Test("The search finds what trying each literal at each place finds", arguments: 0..<20)
+  func search(seed: Int) {
+    var dice = SeededGenerator(seed: UInt64(seed))
+    func text(_ lengths: ClosedRange<Int>) -> [UInt8] {
+      (0..<Int.random(in: lengths, using: &dice)).map { _ in Array("abA1 ,".utf8).randomElement(using: &dice) ?? 0 }
+    }
+    func has(_ literal: [UInt8], in line: [UInt8]) -> Bool {
+      let padded = [UInt8.blank] + line + [.blank]
+      return padded.indices.dropLast(literal.count - 1).contains { start in
+        zip(literal, padded[start...]).allSatisfy {
+          $0 == .blank ? !$1.isLetter && !$1.isDigit : $0 | 0x20 == $1 | 0x20
+        }
+      }
+    }
+    // An end of the text stands for one blank.
+    let literals = (0..<12).map { _ in text(3...6) }.filter { !$0[1..<$0.count - 1].contains(.blank) }
+    let search = LiteralSearch(literals.enumerated().map { ($1, 1 << LiteralSearch.Groups($0)) })
+    for _ in 0..<100 {
+      let line = text(1...30)
+      let expected = literals.indices.filter { has(literals[$0], in: line) }.reduce(0) {
+        $0 | 1 << LiteralSearch.Groups($1)
+      }
+      let found = search.groups(in: line.span)
+      #expect(found == expected, "\(String(decoding: line, as: UTF8.self))")
+    }
+  }
+
+  @Test("No example of a message with an event is passed over")
+  func examples() {
+    let catalogue = BundledParserTests.catalogue
+    var recognizer = Recognizer(catalogue)
+    let literals = RuleLiterals(catalogue, besides: recognizer.traitFinder.literals)
+    let lines = catalogue.messages.filter { $0.event != nil }.flatMap(\.examples).map(\.line)
+    var source = line_source_new()
+    var passedOver: [String] = []
+    for line in lines {
+      let padded = PaddedText(line.utf8)
+      let groups = literals.groupsOfTraits(inPlainLine: padded.text) {
+        recognizer.mayHaveMessage(of: $0, padded.text, &source)
+      }
+      if groups != nil, case let found = recognizer.recognize(padded.text, &source, named: -1),
+        recognizer.hasEvent(found)
+      {
+        passedOver.append(line)
+      }
+      withExtendedLifetime(padded) {}
+    }
+    #expect(lines.count > 1000 && passedOver.isEmpty, "\(passedOver.prefix(20))")
+  }
+}
