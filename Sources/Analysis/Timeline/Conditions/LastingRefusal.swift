@@ -57,7 +57,7 @@ extension Conditions {
 
   /// The failures since the last pause in them, and since a client's last write.
   private func lastRun(of failures: [Occurrence]) -> [Occurrence]? {
-    Array(failures.after(index: tracks.clients.writesSucceeded.last?.index ?? -1)).runs.last
+    Array(failures.after(index: tracks.clients.writesSucceeded.last?.index ?? -1)).runs().last
   }
 
   /// Failed lookups of the leader's name, the only sign of a stopped container in a pooler log without connections.

@@ -94,7 +94,9 @@ public struct ClientHistory: Sendable {
   init(_ occurrences: Occurrences, outsiders: ClientSources, startup: Window?, logEnd: Instant, coverage: LogCoverage) {
     self.outsiders = outsiders
     func runs(of failures: [Occurrence]) -> [[Occurrence]] {
-      Dictionary(grouping: failures, by: \.source).values.flatMap(\.runs).sorted { $0[0].index < $1[0].index }
+      Dictionary(grouping: failures, by: \.source).values.flatMap { $0.runs(until: logEnd) }.sorted {
+        $0[0].index < $1[0].index
+      }
     }
     let failures = occurrences.of(.clientFailed)
     let (errors, answers) = failures.partitioned { outsiders.isOwnMistake($0.event) }

@@ -8,26 +8,45 @@ extension [Occurrence] {
   /// A client may wait for a timeout between two failures, in seconds.
   static var usualPause: Double { ClientTime.timeout + Slack.step }
 
-  /// These failures, split into runs.
-  var runs: [[Occurrence]] { runs { earlier, later in later.at <= earlier.at + Self.usualPause } }
+  /// These failures, split into runs; with `logEnd`, a last failure may be the first of slower retries.
+  func runs(until logEnd: Instant? = nil) -> [[Occurrence]] {
+    runs(until: logEnd) { earlier, later in later.at <= earlier.at + Self.usualPause }
+  }
 
-  /// These failures, split where a pause is neither short nor like the one before or after it.
+  /// These failures, split at each pause that is neither short nor one of the client's retries.
   ///
   /// A client that retries every 30 s, in bursts or ever more slowly thus has one run.
-  func runs(where isShort: (Occurrence, Occurrence) -> Bool) -> [[Occurrence]] {
+  func runs(until logEnd: Instant? = nil, where isShort: (Occurrence, Occurrence) -> Bool) -> [[Occurrence]] {
     let pauses: [Pause] = self.pauses
     var (runs, start): ([[Occurrence]], Int) = ([], 0)
     for (number, pause) in pauses.enumerated() where !isShort(self[pause.end - 1], self[pause.end]) {
       let earlier: Pause? = number > 0 && pauses[number - 1].end > start ? pauses[number - 1] : nil
-      let later: Pause? = number + 1 < pauses.count ? pauses[number + 1] : nil
-      let backsOff: Bool = earlier.map { pause.continues($0) } ?? false
-      let beginsSlowly: Bool =
-        later.map { pause.seconds <= Horizon.series + Slack.step && pause.resembles($0) } ?? false
-      guard !backsOff, !beginsSlowly else { continue }
+      if let earlier, pause.continues(earlier) { continue }
+      if beginsSlowRetries(pauses[number...], after: self[start..<pause.end], logEnd: logEnd) { continue }
       runs.append(Array(self[start..<pause.end]))
       start = pause.end
     }
     return isEmpty ? [] : runs + [Array(self[start...])]
+  }
+
+  /// Whether the first of some pauses is followed by its like.
+  ///
+  /// A client that has failed fast for some time has more likely worked in that pause, so it takes two more.
+  private func beginsSlowRetries(_ pauses: ArraySlice<Pause>, after run: ArraySlice<Occurrence>, logEnd: Instant?)
+    -> Bool
+  {
+    guard let first = pauses.first, first.seconds <= Horizon.series + Slack.step, let began = run.first?.at, let last
+    else {
+      return false
+    }
+    let similar: Int = pauses.prefix(3).adjacentPairs().prefix { $1.continues($0) && $0.seconds <= 3 * $1.seconds }
+      .count { _ in true }
+    guard first.from > began + Pause.longestBurst else { return similar >= 1 }
+    // Until the next retry is overdue, the log cannot tell.
+    let isUndecided: Bool =
+      similar == pauses.count - 1 && last.at <= (pauses.last?.to ?? last.at) + Pause.longestBurst
+      && logEnd.map { $0 <= last.at + 2 * first.seconds + Slack.report } == true
+    return similar >= 2 || isUndecided && Array(run).isLasting
   }
 
   /// After so many seconds without a further failure, a run is over.
@@ -52,13 +71,13 @@ extension [Occurrence] {
 
     var seconds: Double { to.seconds(since: from) }
 
-    /// Whether it follows a short burst, and is no longer than a back-off would make it.
-    func continues(_ earlier: Pause) -> Bool {
-      from.seconds(since: earlier.to) < earlier.seconds
-        && seconds <= Swift.min(3 * earlier.seconds, ClientTime.longestWait)
-    }
+    /// The errors of one retry come within this time, in seconds.
+    static let longestBurst: Double = Slack.report
 
-    func resembles(_ later: Pause) -> Bool { later.continues(self) && seconds <= 3 * later.seconds }
+    /// Whether it follows one retry, and is no longer than a back-off would make it.
+    func continues(_ earlier: Pause) -> Bool {
+      from <= earlier.to + Self.longestBurst && seconds <= Swift.min(3 * earlier.seconds, ClientTime.longestWait)
+    }
   }
 
   private var pauses: [Pause] {
