@@ -42,12 +42,51 @@ struct FailingClientTests {
     #expect(report.incidents.map(\.endedAt) == [times.last.map { ApplicationLog.start + $0 }])
   }
 
+  @Test("It goes on when a client that has failed fast begins to retry slowly")
+  func slowsDown() throws {
+    let log = ApplicationLog().saying(every: 1, in: 100..<120, ApplicationLog.refused)
+      .saying(every: 20, in: 140..<360, ApplicationLog.refused)
+    for end in [141.0, 161, 181, 360] { #expect(try log.report(until: end).incidents.map(\.status) == [.ongoing]) }
+  }
+
+  @Test("One error between two outages does not join them")
+  func singleError() throws {
+    var log = ApplicationLog().saying(every: 0.5, in: 100..<120, ApplicationLog.refused)
+      .saying(every: 0.5, in: 170..<190, ApplicationLog.refused)
+    log.say("app", at: [145], ApplicationLog.refused)
+    let outages = try log.report().incidents.flatMap(\.impact.writeOutages)
+    #expect(outages.count == 2 && outages.allSatisfy { $0.duration ?? 0 < 21 })
+  }
+
   @Test("A new primary that refuses the login does not end it", arguments: [true, false])
   func lockedOutAfterFailover(logsWrites: Bool) throws {
     let refusal = #"@t ERROR pq: no pg_hba.conf entry for host "192.0.2.9", user "app", database "shop""#
     let log = ApplicationLog(failoverAt: 100).saying(every: 1, in: 1..<(logsWrites ? 100 : 1), ApplicationLog.written)
       .saying(every: 1, in: 101..<126, ApplicationLog.refused).saying(every: 1, in: 126..<360, refusal)
-    for end in [140.0, 360] { #expect(try log.report(until: end).verdict.status == .outage) }
+    for end in [140.0, 360] {
+      let report = try log.report(until: end)
+      #expect(report.verdict.status == .outage && report.plan?.contains { $0.code == .restartProxy } == false)
+    }
+  }
+
+  @Test("The lines of the cluster date the errors of a client that prints no times")
+  func withoutTimes() throws {
+    let error = "ConnectionRefusedError: [Errno 111] Connect call failed ('192.0.2.7', 5000)"
+    let log = ApplicationLog().saying(every: 1, in: 1..<360, "INFO: \"GET /cart HTTP/1.1\" 200 OK")
+      .saying(every: 0.5, in: 200..<260, error)
+    #expect(try log.report(until: 240).verdict.status == .outage)
+    #expect(try log.report().verdict.status == .recovered)
+  }
+
+  @Test("A refused connection in the library of another service is none of the database")
+  func otherLibrary() throws {
+    let trace = """
+      Traceback (most recent call last):
+        File "/usr/lib/python3/dist-packages/redis/connection.py", line 611, in connect
+      ConnectionRefusedError: [Errno 111] Connection refused
+      """
+    let log = ApplicationLog().saying(every: 1, in: 300..<360, trace)
+    #expect(try log.report().verdict.status == .healthy)
   }
 
   @Test("A job that fails beside a probe is no incident")

@@ -78,7 +78,7 @@ struct Advice {
       context.stoppedProxy != nil || context.isPoolerDown || !context.poolerPauses.isEmpty
       || has(.proxyMissedPrimary) && !isOver
     let isExplained =
-      incident.refusal != nil || context.routeLoss != nil || context.isRouteNew
+      incident.refusal != nil || incident.areClientsAnswered || context.routeLoss != nil || context.isRouteNew
       || has(.commitsWaiting, .connectionsExhausted, .poolExhausted)
       || incident.kind == .primaryOutage && !isOver && has(.dcsUnreachable)
     return context.isLeaderHealthy && areClientsShutOut && !isEntranceBlamed && !isExplained

@@ -10,6 +10,8 @@ package struct Planner {
   private let advice: Advice
   /// Whether a client fails or hangs, although no outage is shown.
   private let areClientsInDoubt: Bool
+  /// Whether a client hangs behind a proxy or pooler that fails, which no advice on a line explains.
+  private let isClientStuck: Bool
   /// Those that are not over, and the last one.
   private let incidents: [IncidentOutlook]
 
@@ -22,13 +24,10 @@ package struct Planner {
     lines: NotableLines
   ) {
     let end = log.grounds.end
-    let isClientOverdue =
-      switch end?.doubt {
-      case .overdueClient: end?.present == nil
-      case .obstacle: end?.present == nil && log.silences.isClientOverdue
-      default: false
-      }
-    areClientsInDoubt = log.grounds.failingClient != nil || isClientOverdue
+    let isClientOverdue = if case .overdueClient = end?.doubt { end?.present == nil } else { false }
+    isClientStuck =
+      if case .obstacle = end?.doubt { end?.present == nil && log.silences.isClientOverdue } else { false }
+    areClientsInDoubt = log.grounds.failingClient != nil || isClientOverdue || isClientStuck
     let left = earlier.filter { $0.incident.status != .resolved }.map { open in
       var outlook = IncidentOutlook(open)
       if end?.isAtWork == true { outlook.status = .degraded }
@@ -63,8 +62,9 @@ package struct Planner {
     plan.insert(contentsOf: further, at: plan.lastIndex { $0.urgency == .now }.map { $0 + 1 } ?? 0)
     let needed = plan.filter { !optional.contains($0) }
     // A step that cannot help the clients does not answer their trouble, and comes after the look.
+    let besideClients: [RemedyCode] = InspectCluster.besideClients + (isClientStuck ? [.fixKnownProblem] : [])
     var look = InspectCluster.closingLook(
-      after: needed.filter { !areClientsInDoubt || !InspectCluster.besideClients.contains($0.code) },
+      after: needed.filter { !areClientsInDoubt || !besideClients.contains($0.code) },
       isTroubleOpen: report.isTroubleOpen || areClientsInDoubt,
       in: advice
     )

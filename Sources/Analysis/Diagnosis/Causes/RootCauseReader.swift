@@ -83,7 +83,7 @@ struct RootCauseReader {
     let counts = Dictionary(failures.map { ($0[.error], 1) }, uniquingKeysWith: +)
     let usual = failures.max { counts[$0[.error], default: 0] < counts[$1[.error], default: 0] }
     let error = facts.draft.isClientsOnly ? facts.refusal?.lines.first ?? usual : nil
-    let quotation = error?[.error].map {
+    let quotation = (error?[.error] ?? error?.answerOfServer).map {
       "Not known. Clients got this error: \($0.prefix(200))\($0.prefix(200).hasSuffix("?") ? "" : ".")"
     }
     let attempt = failedLookup ?? failedAttempt

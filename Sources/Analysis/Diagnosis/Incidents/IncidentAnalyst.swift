@@ -117,8 +117,10 @@ struct IncidentAnalyst: Sendable {
   private func severity(_ impact: Impact, _ cause: RootCauseCode) -> Severity {
     if impact.isDataHarmed || impact.isLossSuspected || facts.kind == .bootstrapFailure { return .critical }
     if facts.kind == .switchover || cause == .operatorRestart {
-      let seconds = impact.secondsWithoutWrites ?? 0
-      guard (impact.failedWrites ?? 0) > 0 else { return seconds > Self.plannedWait ? .critical : .info }
+      let seconds = max(impact.secondsWithoutWrites ?? 0, impact.writeOutage?.minimum ?? 0)
+      guard (impact.failedWrites ?? 0) > 0 || !facts.draft.errors.isEmpty else {
+        return seconds > Self.plannedWait ? .critical : .info
+      }
       return seconds > Self.plannedFailure ? .critical : .warning
     }
     let isFailing = facts.status == .ongoing && facts.draft.has(.routing) && facts.writesAtEnd == .fail

@@ -87,7 +87,8 @@ struct IncidentWords {
     case .replicaOutage: facts.draft.has(.replicaTrouble) ? "Outage of \(replica)" : "Replication lag on \(replica)"
     case .lastingTrouble: "Lasting trouble"
     case .bootstrapFailure: "Cluster could not be initialised"
-    case .routingOutage where facts.areClientsAnswered: "Clients got errors from the database"
+    case .routingOutage where facts.draft.isClientsOnly && facts.areClientsAnswered:
+      "Clients got errors from the database"
     case .routingOutage:
       isShownByProxy ? "Primary unreachable through the proxy" : "Clients could not reach the primary"
     case .poolerOutage where facts.draft.has(.poolerDown): "Pooler down"

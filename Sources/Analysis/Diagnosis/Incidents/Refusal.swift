@@ -1,3 +1,4 @@
+import Algorithms
 import Model
 
 /// Why writes failed although nothing was down: a server answered them with an error.
@@ -58,7 +59,7 @@ public struct Refusal: Hashable, Sendable {
     let isReadOnly = observations.conditions.writableLeader(at: draft.start).map {
       observations.conditions.isAloneInRefusingWrites($0, in: window)
     }
-    let failures = observations.tracks.clients.writesFailed.within(window)
+    let failures = Array(observations.tracks.clients.writesFailed.within(window)) + draft.errors.within(window)
     let groups = Dictionary(grouping: failures) { Self.reason(of: $0, isLeaderReadOnly: isReadOnly ?? false) }
     guard let most = groups.first(where: { $0.value.count * 2 > failures.count }), let reason = most.key else {
       return nil
@@ -161,10 +162,18 @@ public struct Refusal: Hashable, Sendable {
 }
 
 extension IncidentFacts {
-  /// Whether clients failed with the database's own errors, so that they had reached it.
+  /// Whether the clients' last failures are the database's own errors, so that they had reached it.
   package var areClientsAnswered: Bool {
-    let failures = draft.all(.client).flatMap(\.evidence).filter { tracks.shows(.failedWrite, $0) }
-    return draft.isClientsOnly && !failures.isEmpty
-      && failures.allSatisfy { $0.isAnswerOfServer || !$0.shows(.connectionError) && $0.shows(.namesPostgres) }
+    let failures: [Occurrence] = draft.outages.last.map { ($0.client?.failures ?? []) + $0.errors } ?? []
+    let last: [Occurrence] = failures.max(count: Self.lastFailures) { $0.at < $1.at }
+    return !last.isEmpty
+      && last.allSatisfy { $0.isAnswerOfServer || !$0.shows(.connectionError) && $0.shows(.namesPostgres) }
   }
+
+  private static let lastFailures: Int = 3
+}
+
+extension IncidentDraft {
+  /// The failures in its outages of clients that log no writes, in time order.
+  var errors: [Occurrence] { outages.flatMap(\.errors).sorted { $0.at < $1.at } }
 }

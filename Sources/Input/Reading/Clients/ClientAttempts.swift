@@ -46,7 +46,7 @@ struct ClientAttempts {
     let isTied = given != nil || speaksPostgres || isWriterRefused || isRefusedByDatabase
     defer {
       outsider?.isGiven = given != nil
-      outsider?.speaksPostgres = speaksPostgres || best?.isOfBenchmark == true
+      outsider?.speaksPostgres = speaksPostgres || !refusals.isEmpty || best?.isOfBenchmark == true
     }
     guard let best else {
       // Whatever it is, a log that ends in failures to connect rules out an all-clear.
@@ -73,8 +73,6 @@ struct ClientAttempts {
       outsider = isMonitor && given == nil ? nil : Outsider(kept.isEmpty ? .unrelated : use, isTied: true)
       return
     }
-    let failures = Self.failures(errors, own + refusals, beside: best)
-    kept = best.lines + failures + substitutes(for: best)
     let hints = [TraitSet(best.lines[0].traits.keys), best.isTotal ? shape.words : [], name].first {
       $0.contains(.saysWrite) || $0.contains(.saysRead)
     }
@@ -84,13 +82,18 @@ struct ClientAttempts {
       ? .writes
       : best.isRead
         ? .reads : isRefused ? .writes : hints.map { $0.contains(.saysWrite) ? .writes : .reads } ?? .unclear
+    // Beside requests that may not be writes, a status 500 may have any reason; the driver's errors say which.
+    let isToldByDriver = use == .unclear && !(errors.isEmpty && refusals.isEmpty)
+    let failures = Self.failures(errors, isToldByDriver ? refusals : own + refusals, beside: best)
+    kept = best.lines + failures + (isToldByDriver ? [] : substitutes(for: best))
     // A probe that says no more than FAIL, or that a write failed, blames nothing else.
     let mostWords = use == .writes ? 3 : 1
     let isBare = failures.count > 2 && failures.prefix(20).allSatisfy { LineTemplate(of: $0).wordCount <= mostWords }
     let isNamed = best.lines[0].shows(.namesPostgres)
     let isOthers = !isTied && failed.count - answers.count > errors.count + inOwnWords.count * 2
     // Only a failure or a break in a fixed pace could tie a log that says no more than "200 OK" to the cluster.
-    let provesNothing = use == .unclear && !isTied && !isNamed && kept.count == best.lines.count && !best.breaksPace
+    let provesNothing =
+      use == .unclear && !isTied && !best.isOfBenchmark && kept.count == best.lines.count && !best.breaksPace
     outsider = Outsider(given ?? (isOthers || provesNothing ? .unrelated : use), isTied: isTied || isNamed || isBare)
   }
 

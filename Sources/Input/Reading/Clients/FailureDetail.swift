@@ -40,8 +40,13 @@ extension [Event] {
     let failures: [Int] = indices.filter { self[$0].kind.isClientFailure }
     let details: [FailureDetail] = failures.map { FailureDetail(of: self[$0]) }
     var isKept: [Bool] = map { _ in true }
-    for (earlier, later) in failures.indices.adjacentPairs() where details[later] > details[earlier] {
-      if self[failures[later]].explains(self[failures[earlier]]) { isKept[failures[earlier]] = false }
+    // Failures in the application's own words may stand between two errors of its driver.
+    var lastError: Int?
+    for later in failures.indices where details[later] > .ownWords {
+      for earlier in [later - 1, lastError].compacted() where earlier >= 0 && details[later] > details[earlier] {
+        if self[failures[later]].explains(self[failures[earlier]]) { isKept[failures[earlier]] = false }
+      }
+      lastError = later
     }
     let reasons: [Int] = zip(failures, details).filter { place, detail in
       detail > .poolTimeout && (!self[place].isAnswerOfServer || self[place].isRefusedLogin)

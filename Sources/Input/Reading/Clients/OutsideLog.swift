@@ -51,6 +51,8 @@ final class OutsideLog {
   /// Lines in its own words about a connection that failed.
   private var refusedConnections = 0
   private var isFailing = false
+  /// Whether a frame of the traceback above the current line is of another service's library, such as that of Redis.
+  private var isInOtherLibrary = false
 
   /// Fewer lines may be a quotation.
   static let proof = 3
@@ -89,6 +91,9 @@ final class OutsideLog {
     let template = LineTemplate(line.text.bytes.span, without: time?.range)
     var traits = LineTraits(of: line.text, groups: groups)
     note(&traits, of: line, template, &recognizer.traitFinder)
+
+    if isIndented, !isInOtherLibrary { isInOtherLibrary = traits.has(.namesOtherMatter, &recognizer.traitFinder) }
+    defer { if !isIndented { isInOtherLibrary = false } }
 
     let parsed = mayHaveMessage ? recognizer.clientMessage(of: found) : nil
     let slot = mayHaveMessage ? parsed ?? words.message(in: line.text, recognizer.dispatcher) : nil
@@ -261,7 +266,9 @@ final class OutsideLog {
   private func ownFailure(_ current: inout Current, _ words: ClientWords, _ finder: inout TraitFinder) -> Line? {
     let isUnconnected =
       current.traits.has(.connectionError, &finder) && !current.traits.has(.namesOtherMatter, &finder)
-    guard record.detail == nil, !current.isIndented, case let reading = dated(current.line) else { return nil }
+    guard record.detail == nil, !current.isIndented, !isInOtherLibrary, case let reading = dated(current.line) else {
+      return nil
+    }
     if record.stamp != nil { record.detail = .ownWords }
     if isUnconnected { refusedConnections += 1 }
     if !isClient {

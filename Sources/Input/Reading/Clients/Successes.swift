@@ -14,6 +14,8 @@ struct Successes {
   private static let betweenBursts: Int64 = 10_000
   /// Totals at this pace date an outage as well as single writes do, in milliseconds.
   private static let finestTotals: Int64 = 2500
+  /// A shorter pause may be chance, in milliseconds.
+  private static let shortestBreak: Int64 = 5000
   /// Fewer lines may be those with which a client ends or starts.
   private static let fewestSubstitutes = 3
 
@@ -39,7 +41,7 @@ struct Successes {
   var isWrite: Bool { lines[0].kind == .clientWriteSucceeded || lines[0].shows(.saysWrite) }
   var isRead: Bool { !isWrite && (lines[0].kind == .clientReadSucceeded || lines[0].shows(.saysRead)) }
   var breaksPace: Bool {
-    isRegular && lines.indices.dropFirst().contains { lines[$0].folded == nil && isMissing(at: $0) }
+    isRegular && lines.adjacentPairs().contains { $1.folded == nil && Self.step($0, $1) > rhythm + Self.shortestBreak }
   }
   var isTotal: Bool { lines[0].shows(.goodTotal) }
   var isOfBenchmark: Bool { isTotal && lines[0].shows(.namesPostgres) }

@@ -69,7 +69,12 @@ struct ClientSources: Sendable {
     let destinations = placesBySource.mapValues { hosts.destination(of: $0.map { events[$0] }) }
     let hasOwnClient = cluster.tracks.clients.isObserved || destinations.values.contains { $0.whole == .cluster }
     for (source, places) in placesBySource {
-      guard let outsider = sources[source]?.outsider else { continue }
+      guard var outsider = sources[source]?.outsider else { continue }
+      // As lines arrive, those of the cluster date the errors of a client that prints no times.
+      if outsider.use == .untimed, places.count(where: { events[$0].isDatedDriverError }) >= Self.fewestFailures {
+        outsider.use = .errors
+        removed.formUnion(places.filter { events[$0].event.kind == .clientFailed || !events[$0].isPlaced })
+      }
       let (whole, otherHosts) = destinations[source] ?? (.unknown, [])
       // A failure that names another host says nothing about the cluster, whichever client logged it.
       let elsewhere = Set(
@@ -80,7 +85,7 @@ struct ClientSources: Sendable {
         }
       )
       removed.formUnion(elsewhere)
-      let lines = places.filter { !elsewhere.contains($0) }.map { events[$0] }
+      let lines = places.filter { !removed.contains($0) }.map { events[$0] }
       let namedHosts = Set(lines.compactMap { $0.event.traits[.namesHost]?[...] })
       let namesForeignService = whole != .cluster && foreign.contains { namedHosts.contains($0.withoutReplicaNumber) }
       guard !lines.isEmpty, !namesForeignService else { continue }
@@ -106,12 +111,14 @@ struct ClientSources: Sendable {
       let client = clients[source]
       let others = writers.filter { $0.lastWrite.source != source }
       let lines = places.filter { !removed.contains($0) }.map { events[$0] }
-      let answers = ServerAnswers(in: lines, logsWrites: client?.use == .writes)
+      let answers = ServerAnswers(in: lines, logsWrites: client?.use == .writes || client?.use == .unclear)
       let lasting = answers.lasting.filter { line in !others.contains { $0.works(at: line.at) } }
       lastingAnswers.formUnion(lasting.map(\.event.arrival))
       for place in places {
         let isFalseSuccess = client?.isContradicted == true && !events[place].event.kind.isClientFailure
-        guard !isFalseSuccess, let kind = client?.use.kind(of: events[place].event, isAlone: isAlone) else {
+        guard !removed.contains(place), !isFalseSuccess,
+          let kind = client?.use.kind(of: events[place].event, isAlone: isAlone)
+        else {
           removed.insert(place)
           continue
         }
@@ -139,6 +146,12 @@ extension ClientUse {
     case .untimed: return isAlone ? line.kind : nil
     case .unrelated: return nil
     }
+  }
+}
+
+extension TimedEvent {
+  fileprivate var isDatedDriverError: Bool {
+    isPlaced && uncertainty <= Horizon.trouble && event.kind.isClientFailure && event.kind != .clientFailed
   }
 }
 
