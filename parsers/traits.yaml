@@ -359,6 +359,11 @@ traits:
     pattern: 'wrong status|Layer7 invalid response'
     examples: ['Layer7 wrong status', 'Layer7 invalid response']
     near_misses: ['Layer7 timeout']
+  - trait: worker_not_loaded
+    events: [fault.configuration]
+    pattern: 'Failed to load worker \((?<value>\d+)\)'
+    examples: ['[ALERT]    (1) : Failed to load worker (8) exited with code 1 (Exit)']
+    near_misses: ['[NOTICE]   (1) : Initializing new worker (8)']
   - trait: missing_database
     events: [pooler.client_failed, pooler.login_failed]
     field: error

@@ -330,12 +330,13 @@ extension Trait {
     case .checkForbidden: 72
     case .checkAsked: 73
     case .checkDenied: 74
-    case .missingDatabase: 75
-    case .serviceUnit: 76
-    case .supervised: 77
-    case .removableDrive: 78
-    case .spilo: 79
-    case .namespace: 80
+    case .workerNotLoaded: 75
+    case .missingDatabase: 76
+    case .serviceUnit: 77
+    case .supervised: 78
+    case .removableDrive: 79
+    case .spilo: 80
+    case .namespace: 81
     }
   }
 }

@@ -165,6 +165,8 @@ public enum Trait: String, CaseIterable, Hashable, Sendable {
   case checkAsked = "check_asked"
   /// The agent answered that its server does not have the role.
   case checkDenied = "check_denied"
+  /// HAProxy could not load its configuration; the value is the process ID of the worker that has ended.
+  case workerNotLoaded = "worker_not_loaded"
   /// The database does not exist.
   case missingDatabase = "missing_database"
 

@@ -51,6 +51,7 @@ public final class IdentifiedLog: Sendable {
     if !remarks.isEmpty { chronology.events.removeAll { $0.event.kind == .remark } }
     SupervisedPrograms.removeOthers(from: &chronology.events)
     PoolerPause.removeRefused(from: &chronology.events)
+    ProxyStarts.removeFailed(from: &chronology.events)
     var events: [TimedEvent]
     (events, foreignServices) = ForeignServices.removed(from: chronology.events, sources: sources)
     let undatedAttempts = events.filter { !$0.isPlaced && $0.event.kind.isOfClient }

@@ -5,6 +5,25 @@ enum ProxyStarts {
   /// The maximum distance between the lines of one reload, in lines.
   private static let reach = 50
 
+  /// Since HAProxy 3.1, a worker is announced before its configuration is read. If that fails, the old worker goes on.
+  static func removeFailed(from events: inout [TimedEvent]) {
+    guard events.contains(where: { $0.event.kind == .faultConfiguration && $0.event.shows(.workerNotLoaded) }) else {
+      return
+    }
+    let lines = events.lazy.map(\.event).filter { $0.role == .proxy }.sorted { $0.arrival < $1.arrival }
+    var lastStarts: [SourceID: Event] = [:]
+    var failed: Set<Int> = []
+    for line in lines {
+      if line.kind == .proxyStarting { lastStarts[line.source] = line }
+      guard let worker = line.traits[.workerNotLoaded], let start = lastStarts[line.source], start[.pid] == worker
+      else {
+        continue
+      }
+      failed.insert(start.arrival)
+    }
+    events.removeAll { $0.event.kind == .proxyStarting && failed.contains($0.event.arrival) }
+  }
+
   /// `lines` are those of one proxy, in the order in which it wrote them.
   ///
   /// A reload gives the worker a higher process ID, while a container that starts again uses the same one.

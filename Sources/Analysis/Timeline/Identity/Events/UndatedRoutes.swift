@@ -12,6 +12,7 @@ struct UndatedRoutes: Sendable {
   private(set) var losses: [Event] = []
   /// The starts of a proxy that had run before.
   private(set) var restarts: [Event] = []
+  private var hadLeader = false
 
   /// `events` are those of all programs.
   init(_ events: [TimedEvent], directory: MemberDirectory) {
@@ -20,6 +21,8 @@ struct UndatedRoutes: Sendable {
     let leaders = events.of([.agentHeartbeat, .leaderAcquired, .bootstrapSucceeded]).filter {
       $0.kind != .agentHeartbeat || $0.statedRole == .leader
     }.compactMap(directory.member(on:))
+    // Without a new leader in the log, the cluster worked whenever a proxy started.
+    hadLeader = !leaders.isEmpty && events.of([.leaderAcquired, .bootstrapSucceeded]).isEmpty
     let proxies = Dictionary(grouping: undated.map { events[$0].event }, by: \.source)
     source = proxies.keys.min()
     for (_, lines) in proxies.sorted(by: { $0.key < $1.key }) { read(lines, leaders: leaders, directory) }
@@ -30,6 +33,7 @@ struct UndatedRoutes: Sendable {
     let starts = lines.filter { $0.kind == .proxyStarting }.map(\.arrival)
     let lastRun = lines.suffix { $0.kind != .proxyStarting }
     let checks = lines.filter(Self.isCheck)
+    let served = lines.filter { $0.kind == .proxySessionEnded && $0.reason == nil }.map(\.arrival)
     let backends = Dictionary(grouping: checks) { $0[.backend] ?? "" }
     readBackends.formUnion(Self.forReads(backends, leaders: leaders, directory))
     // Alerts and stops that a later check has followed are over.
@@ -41,7 +45,7 @@ struct UndatedRoutes: Sendable {
       } else if !ProxyHistory.isOfOtherProgram(backend, server: changes.firstNonNil { $0[.server] } ?? "") {
         let open = current.suffix { $0.kind != .proxyServerUp }
         holding += open.filter(\.emptiesBackend)
-        losses += Self.losses(in: changes.dropLast(open.count), starts: starts)
+        losses += lossesOfLastServer(in: changes.dropLast(open.count), starts: starts, served: served)
       }
     }
     holdingAtEnd.formUnion(holding.map(\.arrival))
@@ -86,15 +90,23 @@ struct UndatedRoutes: Sendable {
   }
 
   /// A proxy that starts before the cluster has no server until its first UP, which is no loss.
-  private static func losses(in changes: ArraySlice<Event>, starts: [Int]) -> [Event] {
+  ///
+  /// Beside a working primary it logs no UP, as it takes its servers for available at the start. `starts` and `served`
+  /// are the arrivals of its starts and of the sessions that got a server.
+  private func lossesOfLastServer(in changes: ArraySlice<Event>, starts: [Int], served: [Int]) -> [Event] {
     var losses: [Event] = []
-    var hasServer = true
+    var hasServer: Bool? = true
     var run = 0
     for line in changes {
       let started = starts.partitioningIndex { $0 > line.arrival }
-      if exchange(&run, with: started) != started { hasServer = false }
+      if exchange(&run, with: started) != started { hasServer = nil }
       if line.kind == .proxyServerUp { hasServer = true }
-      if line.emptiesBackend, exchange(&hasServer, with: false) { losses.append(line) }
+      guard line.emptiesBackend else { continue }
+      let lastSession = served[..<served.partitioningIndex { $0 > line.arrival }].last
+      let hadWorked =
+        hadLeader && line.kind == .proxyServerDown && line.reason == .check
+        || started > 0 && lastSession ?? -1 > starts[started - 1]
+      if exchange(&hasServer, with: false) ?? hadWorked { losses.append(line) }
     }
     return losses
   }
