@@ -27,7 +27,7 @@ struct CautionTests {
           let text = plain(try #require(brief["text"] as? String))
           #expect(output[..<first.lowerBound].contains(text), "\(sample), \(form)")
         }
-        for condition in form == "terminal" ? [] : conditions {
+        for condition in ["terminal", "pagerduty"].contains(form) ? [] : conditions {
           let position = try #require(output.range(of: plain(condition)), "\(sample), \(form): \(condition)")
           #expect(output[position.upperBound...].contains(command), "\(sample), \(form): \(condition)")
         }

@@ -33,8 +33,18 @@ struct EscalationTests {
     ])
     let keys = try alerts.map { try WebhookFormat.pagerduty.body($0, secret: "R0", now: .undated)["dedup_key"]?.string }
     #expect(keys == ["", "-1", "-2", "-2", "-3"].map { failover.id + $0 })
-    let resolved = WebhookFormat.pagerduty.resolutions(besides: alerts[2], secret: "R0")
-    #expect(resolved.map { $0["dedup_key"]?.string } == [failover.id, failover.id + "-1"])
+    #expect(WebhookFormat.pagerduty.replacedKeys(of: alerts[2]) == [failover.id, failover.id + "-1"])
+  }
+
+  @Test("Lost writes that become known later page again, once")
+  func laterLoss() {
+    var filter = DeliveryFilter()
+    let levels = [false, true, false, true].compactMap { isLost in
+      var tracked = TrackedIncident(failover)
+      tracked.incident.impact.lostWrites.verdict = isLost ? .confirmed : .unknown
+      return filter.admit(Alert(IncidentNotice(action: .revised, incident: tracked), in: report), age: nil)?.level
+    }
+    #expect(levels.map(\.escalation) == [0, 1])
   }
 
   @Test("Writes that fail again page, also while the first alert's end is still waiting")

@@ -27,7 +27,8 @@ extension CorrelatedLog {
       cause.conclusion = cause.explanation
     }
     return Incident(
-      id: Incident.identifier(cluster: cluster, kind: .routingOutage, startedAt: .undated),
+      // The log's beginning tells clusters apart that have no name, and stays the same while the log grows.
+      id: Incident.identifier(cluster: cluster, kind: .routingOutage, startedAt: log.firstAt - Slack.tick),
       kind: .routingOutage,
       status: .resolved,
       severity: .warning,

@@ -42,6 +42,7 @@ public struct ReportedIncident: Codable, Hashable, Sendable {
   /// Whether somebody who has acknowledged this state has to hear of the incident again.
   fileprivate func isOutdone(by incident: Incident) -> Bool {
     if incident.severity.rank < severity.rank { return true }
+    if incident.impact.isDataHarmed, isDataHarmed != true { return true }
     let hadRecovered = isOver || status == .resolved
     let hadFailedOver = status == .degraded && ![nil, incident.oldPrimary].contains(incident.newPrimary)
     if incident.status == .ongoing, hadRecovered || hadFailedOver { return true }
@@ -93,6 +94,7 @@ public struct DeliveryFilter: Sendable {
       let escalates = !now.isOver && last.isOutdone(by: alert.incident)
       let level = AlertLevel(now.severity, escalation: last.escalation + (escalates ? 1 : 0))
       now.cluster = last.cluster
+      now.isDataHarmed = now.isDataHarmed ?? last.isDataHarmed
       now.levels = (last.levels.filter { $0 != level } + [level]).suffix(Self.mostLevels)
       now.leader = alert.incident.newPrimary ?? last.leader ?? ""
       // A leader that is only named for the first time is no news.

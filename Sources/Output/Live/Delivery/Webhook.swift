@@ -13,6 +13,8 @@ public struct Webhook: Sendable {
   private let folder: String
   private let now: @Sendable () -> Instant
 
+  private let resolved = ResolvedKeys()
+
   public init(
     url: String,
     format: WebhookFormat,
@@ -38,9 +40,12 @@ public struct Webhook: Sendable {
     }
     let outcome = await post(body, key: alert.key)
     guard case .delivered = outcome else { return outcome }
-    for (number, resolution) in format.resolutions(besides: alert, secret: secret).enumerated() {
+    resolved.note(WebhookFormat.dedupKey(of: alert.id, escalation: alert.level.escalation), isResolved: alert.isOver)
+    for (number, key) in format.replacedKeys(of: alert).enumerated() where !resolved.contains(key) {
+      let resolution: JSONValue = WebhookFormat.resolution(ofKey: key, secret: secret)
       let outcome = await post(resolution.line, key: "\(alert.key)-\(number + 1)")
       guard case .delivered = outcome else { return outcome }
+      resolved.note(key, isResolved: true)
     }
     return .delivered
   }

@@ -23,20 +23,20 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
     }
   }
 
-  /// The further requests that resolve the alerts which an escalation has replaced; PagerDuty takes one event in each.
-  func resolutions(besides alert: Alert, secret: String?) -> [JSONValue] {
+  /// PagerDuty's keys of the alerts that escalations have replaced; other formats have none.
+  func replacedKeys(of alert: Alert) -> [String] {
     guard self == .pagerduty else { return [] }
     let replaced = Set(alert.earlierLevels.map(\.escalation)).subtracting([alert.level.escalation])
-    return replaced.sorted().map { escalation in
-      [
-        "routing_key": .string(secret ?? ""), "event_action": "resolve",
-        "dedup_key": .string(Self.dedupKey(of: alert.id, escalation: escalation)),
-      ]
-    }
+    return replaced.sorted().map { Self.dedupKey(of: alert.id, escalation: $0) }
+  }
+
+  /// PagerDuty takes one event in each request.
+  static func resolution(ofKey key: String, secret: String?) -> JSONValue {
+    ["routing_key": .string(secret ?? ""), "event_action": "resolve", "dedup_key": .string(key)]
   }
 
   /// A further trigger under a known key notifies nobody.
-  private static func dedupKey(of id: String, escalation: Int) -> String { escalation > 0 ? "\(id)-\(escalation)" : id }
+  static func dedupKey(of id: String, escalation: Int) -> String { escalation > 0 ? "\(id)-\(escalation)" : id }
 
   private func generic(_ alert: Alert) throws -> JSONValue {
     [
@@ -66,7 +66,7 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
   /// The severity has to be a label, because routes go by it. If a label changes, the old alert is resolved.
   private func alertmanager(_ alert: Alert, _ now: Instant) -> JSONValue {
     let incident = alert.incident
-    let start = min(incident.startedAt, now)
+    let start = incident.startedAt.isDated ? min(incident.startedAt, now) : now
     let end = max(start, min(incident.endedAt ?? now, now))
     func entry(_ level: AlertLevel, until end: Instant) -> JSONValue {
       [
@@ -97,8 +97,6 @@ public enum WebhookFormat: String, CaseIterable, Sendable {
       "status": .string(incident.status.rawValue),
       "summary": .string(incident.title),
       "description": .string(incident.summary),
-      "next_step": .string(step?.summary ?? ""),
-      "command": .string(step?.script.joined(separator: "\n") ?? ""),
       "instruction": .string(step?.forPeople.instruction ?? ""),
       "plain_command": .string(step?.forPeople.command.joined(separator: "\n") ?? ""),
     ]

@@ -33,7 +33,7 @@ extension Incident {
         "source": .visible(report.cluster.name ?? newPrimary ?? oldPrimary ?? "unknown", limit: 200),
         // PagerDuty uses the same severity names.
         "severity": .string(severity.rawValue),
-        "timestamp": .string(startedAt.rfc3339),
+        "timestamp": .string((startedAt.isDated ? startedAt : report.input.lastAt ?? startedAt).rfc3339),
         "component": .visible(rootCause.component ?? "unknown", limit: 200),
         "group": .visible(report.cluster.name ?? "unknown", limit: 200),
         "class": .string(kind.rawValue),
@@ -57,13 +57,11 @@ extension Incident {
       "lost_writes": .string(impact.lostWrites.verdict.rawValue),
       "milestones": try JSONValue(encoding: milestones),
       "findings": .array(findings.prefix(30).map { .string($0.code.rawValue) }),
-      "next_steps": .array(steps.prefix(20).map { .visible($0.summary, limit: 1000) }),
       "instructions": .array(
         Array(steps.prefix(8)).briefs.map { step in
           ["instruction": .visible(step.instruction, limit: 1000), "plain_command": step.commandValue]
         }
       ),
-      "commands": .array(steps.flatMap(\.script).prefix(20).map { .visible($0, limit: 1000) }),
     ]
   }
 }
