@@ -11,10 +11,20 @@ extension AnalysisResult {
   package var refusal: String {
     let lines = report.input.lines
     let none = lines == 1 ? "the only line was not recognised" : "none of \(lines) lines was recognised"
-    guard let export else { return "\(none). \(Self.advice)" }
+    guard let export else { return "\(none).\(services) \(Self.advice)" }
     let source = sources[export.source.index]
     let which = sources.allSatisfy { $0.input == source.input } ? "" : "\(none). \(source.path): "
     return which + Self.cause(export)
+  }
+
+  /// A sentence with a blank before it; empty if no prefix names a service.
+  private var services: String {
+    let names: [String] = sources.filter(\.isNamedByPrefix).map(\.name).distinct
+    guard !names.isEmpty else { return "" }
+    let rest: Int = names.count - Self.shownColumns
+    let list: String = names.prefix(Self.shownColumns).map(Self.shortened).joined(separator: ", ")
+    return " No line is from Patroni, PostgreSQL, etcd, HAProxy or PgBouncer; the services are \(list)"
+      + (rest > 0 ? " and \(rest) more." : ".")
   }
 
   private static func cause(_ export: ExportOutline) -> String {

@@ -16,11 +16,7 @@ enum Program {
       if arguments.isEmpty, System.isTerminal(System.standardInput) {
         try StandardOutput.write(Failscope.shortHelp)
       } else {
-        // Scripts from before this command may name a file or folder of its name.
-        let isPath = [TimelineCommand.name, AuditCommand.name, HostScriptCommand.name].contains {
-          arguments.first == $0 && System.obstacle(toReading: $0) == nil
-        }
-        var command = try Failscope.parseAsRoot((isPath ? ["analyze"] : []) + arguments)
+        var command = try Failscope.parseAsRoot(arguments)
         try command.run()
       }
       return .done

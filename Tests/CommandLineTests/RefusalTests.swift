@@ -51,7 +51,19 @@ struct RefusalTests {
     let outcome = try failscope("analyze -", input: .text("foo bar\n\nbaz qux\n"))
     #expect(outcome.status == 1)
     #expect(outcome.errors.contains("none of 3 lines was recognised"), "\(outcome.errors)")
-    #expect(outcome.output.contains(", 0 recognised"), "\(outcome.output)")
+    #expect(outcome.output.isEmpty)
+  }
+
+  @Test("Services without a cluster get one message that names them")
+  func otherServices() throws {
+    let log = """
+      web-1   | 2026/07/01 10:00:00 [error] 7#7: *1 open() "/x" failed (2: No such file or directory)
+      redis-1 | 1:M 01 Jul 2026 10:00:00.123 * Ready to accept connections
+
+      """
+    let outcome = try failscope("analyze -", input: .text(log))
+    #expect(outcome.status == 1 && outcome.output.isEmpty)
+    #expect(outcome.errors.contains("the services are web-1, redis-1.") && outcome.errors.count { $0 == "\n" } == 1)
   }
 
   @Test("A path into an archive that cannot be read gets the advice for that cause")

@@ -75,12 +75,12 @@ struct TimelineTests {
     #expect(output.contains("lock") && !output.unicodeScalars.contains { $0 == "\u{7}" || $0 == "\u{202e}" })
   }
 
-  @Test func aFileOfThatNameIsStillAnalyzed() throws {
+  @Test func aFileOfThatNameDoesNotReplaceTheCommand() throws {
     let scratch = try ScratchDirectory()
     _ = try scratch.write(Repository.text(failover), to: "timeline")
-    var program = BuiltProgram(["timeline"])
+    var program = BuiltProgram(["timeline", "timeline"])
     program.directory = scratch.url
-    #expect(try program.run().output.contains("Failover pg1 → pg2"))
+    #expect(try program.run().output.contains("takes the leader lock"))
   }
 
   @Test(.slow) func aLongLogKeepsTheSpansOfDiscardedLines() throws {

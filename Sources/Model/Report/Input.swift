@@ -36,8 +36,10 @@ public struct Input: Codable, Hashable, Sendable {
   }
 
   /// Whether any line is of a known program; `recognisedLines` includes empty ones.
+  ///
+  /// The heads of the component `client` are those of any logger, and show no program.
   public var isRecognised: Bool {
-    sources.contains { !$0.components.isEmpty || $0.events > 0 } || configurationLines ?? 0 > 0
+    sources.contains { $0.components.contains { $0 != "client" } || $0.events > 0 } || configurationLines ?? 0 > 0
   }
 
   private enum CodingKeys: String, CodingKey {

@@ -129,7 +129,7 @@ struct AnalysisRun {
 
   /// Writes the report; throws the exit status that its contents call for.
   func writeReport(_ options: ReportOptions, redaction: RedactionOptions, input: InputOptions) throws {
-    if isEmpty, options.format == .terminal { return try requireRecognition() }
+    if !result.isRecognised, options.format == .terminal { return try requireRecognition() }
     try StandardOutput.whileRead { try options.write(result, lines: lines, redaction: redaction, input: input) }
     try requireRecognition()
     if let failOn = options.failOn, failOn.isMet(by: result.report) { throw ExitStatus.thresholdMet }
