@@ -103,9 +103,12 @@ struct ShortTimelineTests {
     )
   }
 
-  @Test func aGivenNameReachesTicketAndCommandsButNoID() throws {
+  @Test func aGivenNameReachesTheTicketButNoKnownScopeOrID() throws {
     let ticket = try failscope("samples/seed-rejoin-failed --cluster shop --format markdown --short").output
-    #expect(ticket.hasPrefix("# shop: Failover") && ticket.contains("reinit shop pg1") && ticket.contains("0/4015E88"))
+    #expect(
+      ticket.hasPrefix("# shop: Failover") && ticket.contains("reinit postgres-cluster pg1")
+        && ticket.contains("0/4015E88")
+    )
     let ids = try ["", "--cluster shop"].map {
       JSONValue(parsing: try failscope("samples/seed-failover --json \($0)").output.utf8)?["incidents"]?[0]?["id"]?
         .string

@@ -139,7 +139,8 @@ struct Runtime: Hashable, Sendable {
     // patronictl asks before it removes anything.
     let isInteractive = program == "patronictl"
     switch kind {
-    case .host where isRemote && isInteractive: return running("\(program) \(arguments)", isInteractive: true)
+    case .host where isRemote && isInteractive, .pod where isInteractive:
+      return running("\(program) \(arguments)", isInteractive: true)
     // Only the server's user may read its data directory.
     case .host where !program.hasPrefix("patroni"): return runningHere("sudo \(program) \(arguments)")
     case .host, .pod: return runningHere("\(program) \(arguments)")

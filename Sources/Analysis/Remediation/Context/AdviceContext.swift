@@ -188,7 +188,9 @@ extension AdviceContext {
   /// The name that commands give to patronictl.
   package var clusterName: String? { scope ?? placeholders["CLUSTER"] }
 
+  /// patronictl takes the scope, so the user's name for the cluster counts only if no scope is known.
   package mutating func name(cluster name: String) {
+    guard clusterName == nil else { return }
     scope = name
     placeholders["CLUSTER"] = ShellWord.isPlain(name) ? name : nil
   }
