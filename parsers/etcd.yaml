@@ -662,7 +662,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: alarm CORRUPT raised by peer 8664cabc218a3ab3', fields: {value: CORRUPT, peer: 8664cabc218a3ab3}}
   - id: alarm_raised
     meaning: etcd raised an alarm (NOSPACE, rarely CORRUPT), which blocks writes until somebody disarms it.
-    versions: "3.3-3.6"
+    versions: "3.3-3.5"
     origin: server/etcdserver/apply.go
     pattern: 'alarm (?:(?<value>[A-Z]+) )?raised(?: by peer (?<peer>[0-9a-f]{1,16}))?'
     event: dcs.space_exceeded
@@ -673,7 +673,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: alarm NOSPACE raised by peer 8664cabc218a3ab3', fields: {value: NOSPACE, peer: 8664cabc218a3ab3}}
   - id: alarm_disarmed
     meaning: An etcd alarm was disarmed and no longer blocks writes.
-    versions: "3.3-3.6"
+    versions: "3.3-3.5"
     origin: server/etcdserver/apply.go
     pattern: 'alarm disarmed'
     event: dcs.ready

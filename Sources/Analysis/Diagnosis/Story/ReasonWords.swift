@@ -28,7 +28,7 @@ enum ReasonWords {
     "not_accepting": "not accepting connections",
     "not_allowed": "it is tagged not to lead",
     "not_child": "its timeline is not an ancestor of the new one",
-    "not_healthiest": "another member is healthier",
+    "not_healthiest": "Patroni's rules exclude it",
     "operator": "on request",
     // An empty text leaves the reason out.
     "other": "",

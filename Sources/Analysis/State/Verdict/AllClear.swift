@@ -8,13 +8,14 @@ struct AllClear {
   let standing: String
 
   init(_ end: EndState) {
-    let standbys = end.members.filter { $0.part == .follower && $0.server?.value != .primary && !$0.isReplicationShown }
-      .map(\.name)
+    // Without a cluster manager no member is the leader, but the only server is the one that takes the writes.
+    let followers = end.members.count == 1 && end.doWritesWork ? [] : end.members.filter { $0.part == .follower }
+    let standbys = followers.filter { $0.server?.value != .primary && !$0.isReplicationShown }.map(\.name)
     let clauses = [
       end.doWritesWork && end.writes?.basis != .shown ? "clients can write" : nil,
       standbys.isEmpty ? nil : "\(listText(standbys)) \(standbys.count == 1 ? "replicates" : "replicate")",
     ].compactMap(\.self)
-    let named = end.members.filter { $0.isNamed && $0.part == .follower }
+    let named = followers.filter(\.isNamed)
     let roles = [
       end.service,
       clause(named.filter { $0.state == .streaming && $0.isReplicationShown }.map(\.name), "streams", "stream"),

@@ -13,13 +13,13 @@ extension ClusterTracks {
     var names: [String] = []
     var last: [String: Occurrence] = [:]
     for line in log.occurrences.of(.serverParameterChanged) {
-      guard let name = line[.setting], let value = line[.value], !value.isEmpty,
-        name != "primary_conninfo", !SecretRule.isSecret(value, ofParameter: name)
-      else { continue }
+      guard let name = line[.setting], name != "primary_conninfo" else { continue }
       if last[name] == nil { names.append(name) }
-      last[name] = line
+      // A setting that was emptied or reset no longer has its earlier value.
+      let isShown = line[.value].map { !$0.isEmpty && !SecretRule.isSecret($0, ofParameter: name) } ?? false
+      last[name] = isShown ? line : nil
     }
-    return names.prefix(Self.settingsLimit).compactMap { name in
+    return names.distinct.filter { last[$0] != nil }.prefix(Self.settingsLimit).compactMap { name in
       last[name].map { logged("postgresql", name, $0[.value], by: $0) }
     }
   }
