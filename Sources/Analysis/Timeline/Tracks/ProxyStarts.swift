@@ -5,7 +5,9 @@ enum ProxyStarts {
   /// The maximum distance between the lines of one reload, in lines.
   private static let reach = 50
 
-  /// Since HAProxy 3.1, a worker is announced before its configuration is read. If that fails, the old worker goes on.
+  /// Since HAProxy 3.1, a worker is announced before its configuration is read.
+  ///
+  /// If that fails, the old worker goes on.
   static func removeFailed(from events: inout [TimedEvent]) {
     guard events.contains(where: { $0.event.kind == .faultConfiguration && $0.event.shows(.workerNotLoaded) }) else {
       return

@@ -1,7 +1,9 @@
 import Algorithms
 import Model
 
-/// How much a line says about a failed attempt. Of the lines about one attempt, the one that says most stands for it.
+/// How much a line says about a failed attempt.
+///
+/// Of the lines about one attempt, the one that says most stands for it.
 enum FailureDetail: Int, Comparable {
   /// "could not save the order"
   case ownWords

@@ -1,6 +1,8 @@
 import Model
 
-/// The traits of one line of a client. Each is searched only when it is asked for, and only if the line has its literal.
+/// The traits of one line of a client.
+///
+/// Each is searched only when it is asked for, and only if the line has its literal.
 struct LineTraits {
   private let line: LineText
   private let groups: LiteralSearch.Groups

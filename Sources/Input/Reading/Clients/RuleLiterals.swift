@@ -18,7 +18,9 @@ struct RuleLiterals {
   /// Those of the traits, and the rules' literals that are too short for `entries`.
   private let shortLiterals: LiteralSearch
   private var longLiterals: [[UInt8]] = []
-  /// An open hash table. Each literal is in it with `step` shifts in a row, so that a search can advance by so many bytes.
+  /// An open hash table.
+  ///
+  /// Each literal is in it with `step` shifts in a row, so that a search can advance by so many bytes.
   private var entries: [Entry] = Array(repeating: Entry(), count: 1 << tableBits)
   private var filter = KeyFilter()
   /// The groups that every line is taken to have, as one of their messages needs no literal.
@@ -26,7 +28,9 @@ struct RuleLiterals {
 
   typealias Groups = LiteralSearch.Groups
 
-  /// The group of the literals that may matter behind any head. Those above it are of one group of messages each.
+  /// The group of the literals that may matter behind any head.
+  ///
+  /// Those above it are of one group of messages each.
   private static var certain: Groups { TraitFinder.firstSpareGroup }
   private static var mostGroups: Int { certain.leadingZeroBitCount }
 
