@@ -18,6 +18,8 @@ struct Successes {
   private static let shortestBreak: Int64 = 5000
   /// Fewer lines may be those with which a client ends or starts.
   private static let fewestSubstitutes = 3
+  /// Among random arrivals, one gap in 4,096 is so many times as long as their median.
+  private static let stepsBeyondChance: Int64 = 12
 
   init?(_ all: [Event]) {
     lines = all.filter { $0.time != nil }
@@ -80,7 +82,10 @@ struct Successes {
   func stalls(among answers: [Event]) -> [Event] {
     answers.chunked(on: place).flatMap { place, run -> [Event] in
       guard let first = run.first, let last = run.last, place > 0 else { return [] }
-      let isLong = run.count >= Self.fewestSubstitutes && Self.step(first, last) >= Self.betweenBursts
+      let length = Self.step(first, last)
+      // Successes that come at random leave gaps of several steps by chance.
+      guard isRegular || length >= rhythm * Self.stepsBeyondChance else { return [] }
+      let isLong = run.count >= Self.fewestSubstitutes && length >= Self.betweenBursts
       return isLong || run.count >= ClientAttempts.shortestStall ? Array(run) : []
     }
   }
