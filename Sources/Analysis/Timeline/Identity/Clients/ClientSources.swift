@@ -114,6 +114,7 @@ struct ClientSources: Sendable {
       let answers = ServerAnswers(in: lines, logsWrites: client?.use == .writes || client?.use == .unclear)
       let lasting = answers.lasting.filter { line in !others.contains { $0.works(at: line.at) } }
       lastingAnswers.formUnion(lasting.map(\.event.arrival))
+      var lastSuccess: Instant?
       for place in places {
         let isFalseSuccess = client?.isContradicted == true && !events[place].event.kind.isClientFailure
         guard !removed.contains(place), !isFalseSuccess,
@@ -123,7 +124,12 @@ struct ClientSources: Sendable {
           continue
         }
         let line: TimedEvent = events[place]
-        let isBesideWriter = kind == .clientWriteFailed && witness(at: line.at) != nil && !stops.isNearOutage(line.at)
+        if kind == .clientWriteSucceeded { lastSuccess = line.at }
+        // A witness may write to another database, so it does not outweigh a sign in the cluster's own lines.
+        let sinceSuccess = Window(from: (lastSuccess ?? line.at) - Slack.step, to: line.at)
+        let isBesideWriter =
+          kind == .clientWriteFailed && witness(at: line.at) != nil && !stops.isNearOutage(line.at)
+          && !stops.suggestsLoss(in: sinceSuccess)
         let isOnlyWitness = sources[source]?.outsider?.isGiven == true || isAlone
         let isNoOutage = !isOnlyWitness && (isOwnMistake(line.event) || isBesideWriter)
         events[place].event = line.event.meaning(isNoOutage ? .clientFailed : kind).ofClient

@@ -17,6 +17,8 @@ struct ShownStops {
   let outages: [Stop]
   /// Signs that a primary or the way to it was lost, which prove no outage by themselves; in time order.
   let signs: [Stop]
+  /// The exits of members' containers, in time order.
+  private let memberExits: [Stop]
   /// The times in which certainly no server was primary.
   let vacancies: [Window]
   /// The times in which the primary was probably lost, the only proxy or pooler had ended, or a known client could not
@@ -45,6 +47,7 @@ struct ShownStops {
     let losses = occurrences.of(lossKinds).filter(cluster.tracks.coverage.hasTime)
     signs = (losses.map { Stop(at: $0.at, certainAt: $0.at) } + Self.silences(in: cluster, until: end))
       .sorted { $0.at < $1.at }
+    memberExits = occurrences.of(.runtimeExited).filter { $0.member != nil }.map { Stop(at: $0.at, certainAt: $0.at) }
 
     let lost = writes.breaks.filter { $0.link == .server }
     let members = cluster.log.directory.members
@@ -72,6 +75,9 @@ struct ShownStops {
     let begun = outages[..<outages.partitioningIndex { $0.at > instant + PatroniDefaults.ttl }]
     return begun.suffix(4).contains { $0.end.map { instant <= $0 + ProxyTime.reconnection } ?? true }
   }
+
+  /// Whether the cluster's own lines suggest that a server or the way to it was lost in a period.
+  func suggestsLoss(in period: Window) -> Bool { !signs.within(period).isEmpty || !memberExits.within(period).isEmpty }
 
   /// A frozen leader logs nothing, so it stopped within a round of its last heartbeat.
   ///
