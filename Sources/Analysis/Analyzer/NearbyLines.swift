@@ -20,9 +20,7 @@ extension AnalysisResult {
   /// Reads the input again for the lines around those that tell the story, in its order; pipes must have been saved.
   public func nearbyLines() -> [NearbyLine] {
     guard let (plan, catalogue) = reading else { return [] }
-    let shared: [TimedEvent] = sharedEvents()
-    let used = Set(shared.lazy.map(\.event.arrival))
-    let bySource = Dictionary(grouping: shared, by: \.event.source)
+    let bySource = Dictionary(grouping: events, by: \.event.source)
     let own = bySource.mapValues { $0.sorted { $0.event.arrival < $1.event.arrival } }
     let anchors = anchors(bySource)
     func count(_ radius: Int) -> Int {
@@ -42,7 +40,6 @@ extension AnalysisResult {
           continue
         }
         guard record.length > 0, case let source = SourceID(Int(record.source)) else { continue }
-        guard sharesAllLines(of: source) || used.contains(arrival) else { continue }
         let text = String(decoding: batch.bytes[record.range].prefix(Self.longestLine), as: UTF8.self)
         let known = own[source].map { all in all[max(0, all.partitioningIndex { $0.event.arrival > arrival } - 1)] }
         let time = known.flatMap {

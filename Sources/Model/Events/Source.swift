@@ -26,8 +26,6 @@ public struct Source: Hashable, Sendable {
   public var origin: Origin?
   /// Set once its own lines have been judged, if it is no part of the cluster.
   public var outsider: Outsider?
-  /// Whether none of its lines shows a program that has a parser, so that they may hold anybody's data.
-  package var isOfUnknownProgram = false
   /// The instances of systemd's templates that wrote its lines, such as `patroni@15-shop`.
   public var units: Set<String> = []
   /// Whether its prefix is that of `podman-compose logs`, as in `[pg1] |`.

@@ -11,10 +11,9 @@ struct KeptLines: ~Copyable {
   private var isAtEnd = false
 
   /// `ranges` are sorted line numbers; the first line of the log has the number `first`.
-  init(of path: String, keeping ranges: [ClosedRange<Int>], first: Int = 1, substitutes: [Int: String] = [:]) throws {
+  init(of path: String, keeping ranges: [ClosedRange<Int>], first: Int = 1) throws {
     self.path = path
     filter = LineFilter(keeping: ranges, first: first, longestLine: FileContents.longestLine(in: path))
-    filter.substitutes = substitutes
     do { blocks = try ByteStream(path) } catch { throw Self.failure(path, error) }
   }
 

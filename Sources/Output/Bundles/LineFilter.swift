@@ -13,8 +13,6 @@ public struct LineFilter: Sendable {
   /// Where the unfinished line begins.
   private var lineStart = 0
   private let longestLine: Int
-  /// By the number of an emptied line, what stands in its place.
-  var substitutes: [Int: String] = [:]
 
   /// `ranges` are sorted line numbers; the first line of the log has the number `first`.
   public init(keeping ranges: [ClosedRange<Int>], first: Int = 1, longestLine: Int = .max) {
@@ -53,6 +51,5 @@ public struct LineFilter: Sendable {
     lines += 1
     while let range = ranges.first, range.upperBound < number { ranges.removeFirst() }
     isKept = ranges.first?.contains(number) ?? false
-    if !isKept, let substitute = substitutes[number] { bytes += substitute.utf8 }
   }
 }

@@ -75,7 +75,6 @@ struct StatementMask: Mask {
   static let keywords: [StaticString] =
     verbs + calls + labels + namedLabels + [
       "select ", "update ", "copy ", "key (", "failing row contains (", "parameters: $", "parameter $",
-      "(sql: ", " sql: ", "[parameters: ", "audit: ", "json data, line ", "detail:  token \"",
       "invalid input ", "at or near ", "sql assignment ", "sql expression ",
       "statement: ", ",,,", "statement\"", "statement\\", "sql statement ", "query\"", "query\\",
     ]
@@ -316,22 +315,6 @@ struct StatementMask: Mask {
     case UInt8(ascii: "a") where text.has("at or near \"", at: index):
       return index
         + 12..<(text.bytes[(index + 12)...].lastIndex(of: .quote) ?? rest(of: text, from: index + 12).upperBound)
-    case UInt8(ascii: "[") where text.has("[parameters: ", at: index): return rest(of: text, from: index + 13)
-    // Laravel puts the values into the statement, without quotes.
-    case UInt8(ascii: "("), .blank:
-      guard text.has("sql: ", at: index + 1), text.at(index + 1) == UInt8(ascii: "S"),
-        text[index] != .blank || text.at(index - 1) == UInt8(ascii: ",")
-      else { return nil }
-      return rest(of: text, from: index + 6)
-    case UInt8(ascii: "A") where text.has("audit: session,", at: index) || text.has("audit: object,", at: index):
-      // pgaudit prints the statement and its parameters after seven columns.
-      let start = (0..<7).reduce(index) { start, _ in
-        min(text.count, text.upTo([UInt8(ascii: ",")], from: start, within: 256) + 1)
-      }
-      return rest(of: text, from: start)
-    case UInt8(ascii: "J") where text.has("json data, line ", at: index):
-      return rest(of: text, from: min(text.count, text.upTo([.colon], from: index, within: 32) + 2))
-    case UInt8(ascii: "D") where text.has("detail:  token \"", at: index): return rest(of: text, from: index + 15)
     default: return nil
     }
   }
