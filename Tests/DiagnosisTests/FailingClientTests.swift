@@ -1,3 +1,5 @@
+import Analyzer
+import Clocks
 import Model
 import TestSupport
 import Testing
@@ -47,6 +49,27 @@ struct FailingClientTests {
     let log = ApplicationLog().saying(every: 1, in: 100..<120, ApplicationLog.refused)
       .saying(every: 20, in: 140..<360, ApplicationLog.refused)
     for end in [141.0, 161, 181, 360] { #expect(try log.report(until: end).incidents.map(\.status) == [.ongoing]) }
+  }
+
+  @Test("A total that grows between two errors shows that the client worked")
+  func growingTotal() throws {
+    let log = ApplicationLog().saying(every: 1, in: 100..<120, ApplicationLog.refused)
+      .saying(every: 8, in: 4..<360, "@t INFO stats ok=@n errors=0")
+      .saying(every: 1, in: 165..<166, ApplicationLog.refused)
+    let outages = try log.report(until: 166).incidents.flatMap(\.impact.writeOutages)
+    #expect(outages.allSatisfy { $0.to != nil && $0.duration ?? 0 < 30 })
+  }
+
+  @Test("A record of two lines has the time of its first one", arguments: ["10:0%:00 AM", "1:0%:00\u{202F}PM"])
+  func javaLogging(clock: String) throws {
+    let lines = (1...4).flatMap { minute -> [Substring] in
+      [
+        "Jul 01, 2026 \(clock.replacing("%", with: "\(minute)")) BillingJob main"[...],
+        "SEVERE: org.postgresql.util.PSQLException: ERROR: cannot execute INSERT in a read-only transaction",
+      ]
+    }
+    let times = try SavedLog(testDescription: "java", files: ["job.log": lines]).result().events.map(\.at.rfc3339)
+    #expect(times == (1...4).map { "2026-07-01T\(clock.hasSuffix("AM") ? 10 : 13):0\($0):00.000Z" })
   }
 
   @Test("One error between two outages does not join them")

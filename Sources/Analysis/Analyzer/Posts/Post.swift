@@ -262,7 +262,7 @@ extension Post.Line {
     let words = bare.trimmingPrefix { "-*> ".contains($0) }.split(separator: " ")
     guard !isFenced, let first = words.first, first.first?.isLetter == true,
       !first.contains(where: "=:[(|".contains) || words.count == 1, case let own = ownWords,
-      !ErrorWords.occur(in: own.utf8.span)
+      !ErrorWords.occur(in: own.utf8.span), !text.beginsWithTime
     else { return false }
     let plain = words.count { $0.trimming(while: \.isPunctuation).allSatisfy(\.isLetter) }
     return plain * 2 >= words.count && (first.first?.isUppercase == true || bare.hasSuffix(":"))

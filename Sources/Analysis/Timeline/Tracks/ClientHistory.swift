@@ -94,9 +94,14 @@ public struct ClientHistory: Sendable {
   init(_ occurrences: Occurrences, outsiders: ClientSources, startup: Window?, logEnd: Instant, coverage: LogCoverage) {
     self.outsiders = outsiders
     func runs(of failures: [Occurrence]) -> [[Occurrence]] {
-      Dictionary(grouping: failures, by: \.source).values.flatMap { $0.runs(until: logEnd) }.sorted {
-        $0[0].index < $1[0].index
+      let parts = Dictionary(grouping: failures, by: \.source).flatMap { source, own in
+        // The successes of other clients may be requests that need no database.
+        let proofs: [Occurrence] =
+          outsiders.clients[source]?.use == .errors
+          ? occurrences.of(.clientSucceeded).filter { $0.source == source } : []
+        return own.chunked { proofs.within(Window(from: $0.at, to: $1.at)).isEmpty }
       }
+      return parts.flatMap { Array($0).runs(until: logEnd) }.sorted { $0[0].index < $1[0].index }
     }
     let failures = occurrences.of(.clientFailed)
     let (errors, answers) = failures.partitioned { outsiders.isOwnMistake($0.event) }

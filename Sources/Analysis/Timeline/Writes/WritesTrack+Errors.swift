@@ -127,7 +127,7 @@ extension WritesTrack {
 
   /// Whether a client has only failed until a new cluster first worked.
   private func isOfStart(_ run: [Occurrence]) -> Bool {
-    let success = Sign(.clientSucceeded) { $0.source == run[0].source }
+    let success = Sign(.clientSucceeded, .clientWriteSucceeded) { $0.source == run[0].source }
     let hadWorked: Bool = log.occurrences.first(success, member: nil, in: .upTo(run[0].at)) != nil
     return !hadWorked && tracks.startup?.contains(run[run.count - 1].at) == true
   }

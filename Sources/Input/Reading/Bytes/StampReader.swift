@@ -202,7 +202,9 @@ extension PrintedTime {
     self.init(stamp: stamp, form: missing == .year ? "J" : "A", end: cursor.at)
     if hasSecond { takeFraction(bytes, cursor.end) }
     cursor.at = self.end
-    if cursor.skip(" AM", bytes) { civil.hour %= 12 } else if cursor.skip(" PM", bytes) { civil.hour = hour % 12 + 12 }
+    // Since version 20, Java puts a narrow no-break space before these letters.
+    if cursor.skip(" AM", bytes) || cursor.skip("\u{202F}AM", bytes) { civil.hour %= 12 }
+    if cursor.skip(" PM", bytes) || cursor.skip("\u{202F}PM", bytes) { civil.hour = hour % 12 + 12 }
     guard civil.isValid else { return nil }
     self.stamp.milliseconds += civil.milliseconds
     self.end = cursor.at

@@ -62,7 +62,7 @@ struct ClientAttempts {
         return line.kind != .clientSucceeded
           || isWorded && (!errors.isEmpty || isRefusedByDatabase || line.shows(.namesPostgres))
       }
-      let total = Self.lastTotal(in: lines, after: errors)
+      let total = Self.grownTotals(in: lines, among: errors)
       kept =
         isTimed
         ? errors + lines.filter { $0.kind != .clientSucceeded && $0.isSuccess } + total.filter { $0.time != nil }
@@ -97,16 +97,17 @@ struct ClientAttempts {
     outsider = Outsider(given ?? (isOthers || provesNothing ? .unrelated : use), isTied: isTied || isNamed || isBare)
   }
 
-  /// A total that has grown twice since the last error shows that the errors are over.
-  private static func lastTotal(in lines: [Event], after errors: [Event]) -> [Event] {
-    guard let last = errors.last, let recent = errors.suffix(shortestStall).first else { return [] }
-    let totals = lines.suffix { $0.arrival > recent.arrival }.filter {
-      $0.kind == .clientSucceeded && $0.shows(.goodTotal)
+  /// For each pause after an error, the last total that has grown within it, which shows that the client worked.
+  private static func grownTotals(in lines: [Event], among errors: [Event]) -> [Event] {
+    let totals: [Event] = lines.filter { $0.kind == .clientSucceeded && $0.shows(.goodTotal) }
+    let pauses = totals.chunked(on: { total in errors.partitioningIndex { $0.arrival > total.arrival } })
+    return pauses.compactMap { earlierErrors, totals in
+      guard earlierErrors > 0, let last = totals.last, case let words = LineTemplate(of: last).words else { return nil }
+      let hasGrown: Bool = totals.contains {
+        $0.traits[.goodTotal] != last.traits[.goodTotal] && LineTemplate(of: $0).words == words
+      }
+      return hasGrown ? last : nil
     }
-    // A total that was printed amid the errors has not grown.
-    let earlier = Set(totals.filter { $0.arrival < last.arrival }.map { $0.traits[.goodTotal] })
-    let grown = totals.filter { $0.arrival > last.arrival && !earlier.contains($0.traits[.goodTotal]) }
-    return grown.count > 1 ? Array(grown.suffix(1)) : []
   }
 
   /// One line for each failed attempt; a failure in the client's own words counts only where a success is missing.

@@ -14,7 +14,7 @@ struct LooseTime {
     let limit = min(line.count, line[0] == UInt8(ascii: "{") ? Self.reach.json : Self.reach.text)
     var colon = line.firstIndex(of: .colon, from: 0, to: limit)
     while colon < limit {
-      if let clock = Self.timeOfDay(line, at: colon - 2) {
+      if let clock = Self.timeOfDay(line, at: colon - 2) ?? Self.twelveHourTime(line, at: colon - 1) {
         self = clock.dated(line, &stamps) ?? clock
         return
       }
@@ -30,6 +30,18 @@ struct LooseTime {
     guard line.looksLike("00:00:00", at: start, end: line.count), start == 0 || !line[start - 1].isDigit else {
       return nil
     }
+    return undated(line, at: start)
+  }
+
+  /// `1:53:56 AM`; without the letters, an hour of one digit is more likely a duration.
+  private static func twelveHourTime(_ line: Span<UInt8>, at start: Int) -> LooseTime? {
+    guard line.looksLike(" 0:00:00", at: start - 1, end: line.count), let time = undated(line, at: start),
+      line[time.range.upperBound - 1] == UInt8(ascii: "M")
+    else { return nil }
+    return time
+  }
+
+  private static func undated(_ line: Span<UInt8>, at start: Int) -> LooseTime? {
     let day = CivilTime(year: 1970, month: 1, day: 1)
     return PrintedTime(at: LineCursor(start..<line.count), on: day, line, missing: .date).map { Self($0, from: start) }
   }
@@ -61,5 +73,13 @@ struct LooseTime {
       start = line.firstIndex(of: 0x31, or: 0x32, from: start + 1, to: limit)
     }
     return nil
+  }
+}
+
+extension String {
+  /// Whether it begins with a date and a time, as `Jan 01, 2027 1:53:56 AM BillingJob main` does.
+  package var beginsWithTime: Bool {
+    var stamps = StampReader()
+    return LooseTime(in: utf8.span, &stamps)?.range.lowerBound == 0
   }
 }

@@ -50,7 +50,8 @@ final class OutsideLog {
   private var answers = 0
   /// Lines in its own words about a connection that failed.
   private var refusedConnections = 0
-  private var isFailing = false
+  /// So many of the next successes are kept in any case, since only several totals show that one grows.
+  private var awaitedSuccesses = 0
   /// Whether a frame of the traceback above the current line is of another service's library, such as that of Redis.
   private var isInOtherLibrary = false
 
@@ -256,7 +257,7 @@ final class OutsideLog {
     // A server's or an agent's own log has these words, too.
     let isQuoted = current.role == .server && !current.traits.has(.namesDriver, &finder) && !series.hasSteadySeries
     if !isQuoted { answers += 1 }
-    isFailing = true
+    awaitedSuccesses = Self.proof + 1
     let isOwn = !isQuoted && record.stamp != nil && [nil, .client].contains(record.role)
     ownShape.isClient = isClient || isOwn || answers >= Self.proof
   }
@@ -302,7 +303,8 @@ final class OutsideLog {
       record = Record(number: record.number)
       line.reading = dated(current.line)
     }
-    let isReturn = isWorded && total != 0 && exchange(&isFailing, with: false)
+    let isReturn = isWorded && total != 0 && awaitedSuccesses > 0
+    if isReturn { awaitedSuccesses = total == nil ? 0 : awaitedSuccesses - 1 }
     if isWorded { endAttempt() }
     if !isClient { ownShape.isClient = showsClient(own, at: line.reading.time, &current, &finder) }
     if let total, !own.advances(to: total) {

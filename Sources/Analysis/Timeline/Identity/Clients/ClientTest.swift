@@ -220,11 +220,7 @@ struct ClientTest {
   /// The last line, if the log ends in attempts that keep failing.
   private var lastingFailure: Event? {
     let events = lines.map(\.event)
-    let lastSuccess = events.filter { !$0.kind.isClientFailure }.map(\.arrival).max()
-    // A demoted primary refuses writes, so a promotion explains a log that has nothing but such refusals.
-    let isExplained = !stops.promotions.isEmpty && events.allSatisfy { $0.reason == .readOnly }
-    guard !isExplained else { return nil }
-    let worked = lastSuccess ?? .min
+    let worked = events.filter { !$0.kind.isClientFailure }.map(\.arrival).max() ?? .min
     // A session that a failover ends does not reconnect, whereas each run of psql is a new attempt.
     let later = events.filter { $0.arrival > worked }
     let retries = later.count { $0.kind != .clientWriteFailed || $0.reason == .readOnly }
