@@ -9,6 +9,8 @@ struct LiteralSearch {
   typealias Groups = UInt128
 
   private struct Literal {
+    /// Four of its bytes, folded; three for the shortest.
+    let key: UInt32
     /// The offset of the last byte of its key.
     let keyEnd: Int
     /// In `bytes`.
@@ -17,8 +19,10 @@ struct LiteralSearch {
   }
 
   private var bytes: [UInt8] = []
-  /// By four of their bytes, folded; by three for the shortest.
-  private var literals: [UInt32: [Literal]] = [:]
+  /// In the order of their buckets.
+  private var literals: [Literal] = []
+  /// Where each bucket begins in `literals`, and where the last one ends.
+  private var starts: [Int] = []
   private var filter = KeyFilter()
   /// Capitals become small letters, and all other ASCII characters but digits become a blank.
   private let folding: [UInt8] = (0...255).map { (byte: UInt8) in
@@ -26,6 +30,7 @@ struct LiteralSearch {
   }
 
   private static let keyLength: Int = 4
+  private static var bucketBits: Int { 10 }
   /// The bytes of logs, the most frequent first.
   private static let frequent: [UInt8] = Array(" 0etsroa1inc2lpd5mu".utf8)
 
@@ -35,11 +40,14 @@ struct LiteralSearch {
     for (text, group) in texts {
       let (range, folded) = (bytes.count..<bytes.count + text.count, text.map { folding[Int($0)] })
       let (key, end) = Self.rarestKey(in: folded)
-      literals[key, default: []].append(Literal(keyEnd: end, range: range, group: group))
+      literals.append(Literal(key: key, keyEnd: end, range: range, group: group))
       // A literal of three bytes may stand behind any byte.
       let befores: [UInt8] = text.count < Self.keyLength ? symbols : [0]
       for before in befores { filter.insert(UInt64(key | UInt32(before) << 24)) }
       bytes += text.map(Self.lowercased)
+    }
+    literals.sort { Self.bucket(of: $0.key) < Self.bucket(of: $1.key) }
+    starts = (0...1 << Self.bucketBits).map { bucket in literals.partitioningIndex { Self.bucket(of: $0.key) >= bucket }
     }
   }
 
@@ -60,11 +68,11 @@ struct LiteralSearch {
   @inline(never)
   private func groups(withKey key: UInt32, endingAt keyEnd: Int, in text: Span<UInt8>) -> Groups {
     var found: Groups = 0
-    for literal in literals[key] ?? [] where has(literal, at: keyEnd - literal.keyEnd, in: text) {
-      found |= literal.group
-    }
-    for literal in literals[key & 0xFF_FFFF] ?? [] where has(literal, at: keyEnd - literal.keyEnd, in: text) {
-      found |= literal.group
+    let bucket: Int = Self.bucket(of: key)
+    for index in starts[bucket]..<starts[bucket + 1] {
+      let literal: Literal = literals[index]
+      guard literal.key == key || literal.key == key & 0xFF_FFFF else { continue }
+      if has(literal, at: keyEnd - literal.keyEnd, in: text) { found |= literal.group }
     }
     return found
   }
@@ -77,6 +85,9 @@ struct LiteralSearch {
     }
     return true
   }
+
+  /// By the last three bytes, which a short literal has, too.
+  private static func bucket(of key: UInt32) -> Int { Int(((key << 8) &* 0x9E37_79B1) >> (32 - bucketBits)) }
 
   private static func lowercased(_ byte: UInt8) -> UInt8 { byte.isCapital ? byte | 0x20 : byte }
 
