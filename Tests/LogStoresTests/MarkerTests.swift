@@ -70,6 +70,21 @@ struct MarkerTests {
     }
   }
 
+  @Test(
+    "the line that begins a lasting trouble has one, and is known as such",
+    arguments: [
+      #"ERROR:  invalid page in block 7 of relation base/5/16384"#,
+      #"LOG:  invalidating obsolete replication slot "pg2""#,
+      #"LOG:  recovery has paused"#, #"LOG:  pg_hba.conf was not reloaded"#,
+      #"LOG:  SSL configuration was not reloaded"#,
+    ]
+  )
+  func lastingTroubles(record: String) {
+    let text = "2025-08-10 21:57:43.740 UTC [77] " + record
+    let found = Self.markers.confirmed([StoredLine(time: 0, stream: Stream(labels: [:]), text: text)])
+    #expect(found.map(\.isLasting) == [true])
+  }
+
   @Test("routine has none")
   func routine() throws {
     let events = [

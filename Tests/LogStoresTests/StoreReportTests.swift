@@ -62,6 +62,13 @@ struct StoreReportTests {
     #expect(stored.report.input.sources.allSatisfy { $0.path == store.address(server.port) || $0.path.contains(":") })
   }
 
+  @Test("damage from fifty minutes ago is found without --all", arguments: Store.allCases)
+  func damage(store: Store) throws {
+    let server = try StoreServer("store_server.py", [store.rawValue, "damage"])
+    let run = try Self.analyze([store.address(server.port)] + Self.evening)
+    #expect(run.report.verdict.headline.contains("damaged"), "\(run.report.verdict.headline)")
+  }
+
   @Test("of 10 GB in a month with three failovers, less than 1 % is fetched", arguments: Store.allCases)
   func month(store: Store) throws {
     let server = try StoreServer("store_server.py", [store.rawValue, "busy-month"])

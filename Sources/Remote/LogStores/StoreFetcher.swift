@@ -114,6 +114,7 @@ public struct StoreFetcher: Sendable {
     var namespaces: [String: Int] = [:]
     /// How many of the spans have a change or an outage.
     var changes = 0
+    var hasLastingTrouble = false
   }
 
   /// Finds the time spans and streams that contain markers.
@@ -122,6 +123,7 @@ public struct StoreFetcher: Sendable {
   {
     var spans: [TimeSpan] = []
     var namespaces: [String: Int] = [:]
+    var hasLastingTrouble = false
     lists: for phrases in markers.lists(ofBytes: store.queryBytes) {
       var start = whole.lowerBound
       while start < whole.upperBound {
@@ -129,8 +131,11 @@ public struct StoreFetcher: Sendable {
         do throws(StoreError) {
           try await store.read(.markers(phrases), in: start..<whole.upperBound, reached: &reached, losses: &losses) {
             lines throws(StoreError) in
-            for line in markers.confirmed(lines) {
-              Self.add(line.time - Self.margin..<line.time + Self.margin, to: &spans)
+            for (line, isLasting) in markers.confirmed(lines) {
+              // Any later line may be the repair, such as a reload or a replayed commit.
+              let end: Int64 = max(line.time + Self.margin, isLasting ? whole.upperBound : .min)
+              hasLastingTrouble = hasLastingTrouble || isLasting
+              Self.add(line.time - Self.margin..<end, to: &spans)
               namespaces[line.stream.origin[.namespace] ?? "", default: 0] += 1
             }
           }
@@ -151,7 +156,8 @@ public struct StoreFetcher: Sendable {
     return SearchResult(
       spans: spans.map { $0.clamped(to: whole) }.filter { !$0.isEmpty },
       namespaces: namespaces,
-      changes: changes
+      changes: changes,
+      hasLastingTrouble: hasLastingTrouble
     )
   }
 
@@ -177,6 +183,7 @@ public struct StoreFetcher: Sendable {
     if readsAll { return "Asked for everything from \(time): \(lines)." }
     let places =
       switch found.changes {
+      case _ where found.hasLastingTrouble: "Read everything since a lasting trouble, and around earlier changes"
       case 0: "Found no change or outage, and read the last 10 minutes"
       case 1: "Read 10 minutes around a change or outage, and the last 10"
       default: "Read 10 minutes around \(found.changes) changes or outages, and the last 10"

@@ -45,6 +45,17 @@ def failover(day: datetime.datetime = DAY) -> list[Line]:
     return lines
 
 
+def damage() -> list[Line]:
+    """An hour of rounds, and one damaged page in its tenth minute."""
+    def line(second: int, text: str) -> Line:
+        moment = DAY + datetime.timedelta(hours=21, seconds=second)
+        return Line(nanoseconds(moment), "pg1", f"{moment:%F %T}{text}")
+
+    lines = [line(second, ",000 INFO: no action. I am (pg1), the leader with the lock") for second in range(0, 3600, 10)]
+    lines.insert(60, line(595, ".000 UTC [77] ERROR:  invalid page in block 7 of relation base/5/16384"))
+    return lines
+
+
 def exchanged(lines: list[Line]) -> list[Line]:
     """The same failover with the other member as the primary."""
     names = {"pg1": "pg2", "pg2": "pg1", "100.6": "100.7", "100.7": "100.6"}
@@ -127,7 +138,7 @@ CORPORA: dict[str, Callable[[], Listed | Month]] = {
     "numbered": lambda: Listed([
         Line(nanoseconds(moment), "pg1" if number % 10 else "pg2", f"{moment:%F %T},000 INFO: postmaster pid={number}")
         for number in range(1, 3001) for moment in [DAY + datetime.timedelta(hours=20.9, seconds=number // 3)]]),
-    "failover": lambda: Listed(failover()), "crowd": lambda: Listed(crowd()),
+    "failover": lambda: Listed(failover()), "crowd": lambda: Listed(crowd()), "damage": lambda: Listed(damage()),
     # 44 MB and 10 GB
     "month": lambda: Month(0), "busy-month": lambda: Month(22),
 }

@@ -1,3 +1,5 @@
+public import Vocabulary
+
 /// Finds whole words that every match of a pattern contains, for a full-text index.
 private struct PhraseFinder {
   private var rest: Substring
@@ -67,7 +69,7 @@ extension MessageDefinition {
     let found =
       [finder.alternatives(), contains.map { $0[...].withoutMargins }].max { $0.shortest < $1.shortest } ?? []
     return [found, literals.prefixes.map { String(decoding: $0, as: UTF8.self)[...].withoutMargins }].first {
-      $0.shortest >= 9
+      $0.shortest >= shortestPhrase
     } ?? []
   }
 }
@@ -85,3 +87,26 @@ extension Substring {
 extension [String] {
   fileprivate var shortest: Int { map(\.count).min() ?? 0 }
 }
+
+extension TroubleRule {
+  /// Each line that shows the trouble by its signs contains one of them.
+  public var searchPhrases: [String] {
+    let alternatives: [Substring] = signs.first?.split(separator: " | ") ?? []
+    return alternatives.compactMap { sign in
+      // Shippers escape quotes and brackets.
+      sign.split(whereSeparator: "…\"\\<>&'".contains).map(\.withoutMargins).max { $0.count < $1.count }
+    }.filter { $0.count >= shortestPhrase }
+  }
+
+  /// Whether the lines of a message show the trouble whatever their text.
+  public func isShown(by message: MessageDefinition) -> Bool {
+    let isNamed: Bool = messageIDs.contains(message.id) || message.event.map(events.contains) == true
+    let isFitting: Bool = conditions.allSatisfy { field, values in
+      message.set.contains { $0.field == field && values.contains($0.value) }
+    }
+    return signs.isEmpty && isNamed && isFitting
+  }
+}
+
+/// Shorter ones are in too many lines.
+private let shortestPhrase: Int = 9
