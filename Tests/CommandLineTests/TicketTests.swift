@@ -63,8 +63,17 @@ struct TicketTests {
     for lines in try cuts(of: name, every: step) { try desk.run(on: lines) }
     let calls = try desk.calls()
     #expect(Set(calls.map(\.name)).count == 1, "\(calls)")
-    #expect(step == 60 || calls.first?.status == "ongoing", "\(calls)")
+    // The proxy's lines have no times, so a cut may have them before those of the members.
+    let dated = calls.filter { !$0.title.hasSuffix("at an unknown time") }
+    #expect(step == 60 || dated.first?.status == "ongoing", "\(calls)")
     #expect(calls.last?.status == "resolved", "\(calls)")
+  }
+
+  @Test func incidentWithoutTime() throws {
+    let desk = try Desk()
+    let lines = try cuts(of: "seed-8737", every: 4)[0]
+    for _ in 0..<2 { try desk.run(on: lines) }
+    #expect(try desk.calls().map(\.title) == ["The proxy lost its last server for writes once, at an unknown time"])
   }
 
   @Test func logThatLosesItsStart() throws {
