@@ -28,6 +28,8 @@ package struct Route: Hashable, Sendable {
   package var isChosenByRule = false
   /// The number of server connections from which a pooler lets new sessions wait.
   package var poolLimit: Int?
+  /// The most seconds between two HTTP checks of a server; nil unless all keep the address that their name had at the start.
+  package var fixedCheckInterval: Double?
 
   /// Those for writes come first.
   package static func all(in documents: [Document]) -> [Route] {
@@ -82,7 +84,8 @@ extension Route {
         && !["sync", "quorum", "leader"].contains { backend.checkPath?.text.contains($0) == true },
       hasAllTargets: !backend.servers.contains(where: \.isTemplate),
       otherBackends: Set(listeners.flatMap(\.backends)).subtracting([backend.name]),
-      isChosenByRule: listeners.contains { $0.backends.contains(backend.name) && $0.backends.count > 1 }
+      isChosenByRule: listeners.contains { $0.backends.contains(backend.name) && $0.backends.count > 1 },
+      fixedCheckInterval: backend.fixedCheckInterval
     )
   }
 }
@@ -101,6 +104,13 @@ extension Address {
 }
 
 extension Backend {
+  fileprivate var fixedCheckInterval: Double? {
+    let areFixed: Bool = servers.allSatisfy { $0.options.has("check") && !$0.options.has("resolvers", "addr", "track") }
+    let intervals: [Double?] = servers.flatMap { ["inter", "fastinter", "downinter"].map($0.interval) }
+    guard checkPath != nil, areFixed, !intervals.contains(nil) else { return nil }
+    return intervals.compacted().max()
+  }
+
   /// Patroni's REST API may stand behind the same checks, but is then checked on its own port.
   fileprivate var carriesSQL: Bool {
     guard let path = checkPath?.text, !servers.isEmpty else { return mayLeadToPostgreSQL }

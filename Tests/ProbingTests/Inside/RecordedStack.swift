@@ -46,6 +46,7 @@ struct RecordedStack {
     inquiry.learn(surveys: nodes.map { reply($0, "survey") })
     inquiry.learn(answers: inquiry.members.map { reply($0.site.node, "member") } + nodes.map { reply($0, "entrance") })
     inquiry.learn(followUps: inquiry.members.map { reply($0.site.node, "member") })
+    inquiry.learn(arrivals: inquiry.members.map { reply($0.site.node, "arrival") })
     return inquiry
   }
 

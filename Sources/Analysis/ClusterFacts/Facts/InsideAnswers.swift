@@ -3,6 +3,17 @@ package import State
 
 /// What the containers or hosts of a cluster have answered from inside, unprocessed.
 package struct InsideAnswers: Sendable {
+  /// What a data directory says of its origin.
+  package struct Lineage: Sendable {
+    package let systemIdentifier: String
+    /// That of its newest WAL file.
+    package let timeline: Int?
+
+    package init(systemIdentifier: String, timeline: Int?) {
+      (self.systemIdentifier, self.timeline) = (systemIdentifier, timeline)
+    }
+  }
+
   package struct Member: Sendable {
     /// As Patroni calls it.
     package var name: String
@@ -15,6 +26,8 @@ package struct InsideAnswers: Sendable {
     package var reachesStore: Bool?
     /// On the disk of its data or of its WAL, whichever has less.
     package var freeBytes: Int?
+    /// Nil if its data directory could not be read.
+    package var data: Lineage?
     /// By other member, the `host:port` of its PostgreSQL if that takes no connection from here.
     package var unreached: [String: String] = [:]
     /// Whether even the connections for superusers are taken.

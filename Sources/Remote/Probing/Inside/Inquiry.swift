@@ -42,6 +42,9 @@ package struct Inquiry {
       questions.followUp(for: $0, along: routes, awaiting: $0.awaitedPosition(among: members))
     }
     learn(followUps: ScriptRun.all(followUps, usesSudo: usesSudo, seconds: patience + Self.slack))
+    // Only now, since the other questions make connections, too.
+    let waits = members.map { questions.arrival(at: $0, along: routes) }
+    learn(arrivals: ScriptRun.all(waits, usesSudo: usesSudo, seconds: patience + Self.slack))
   }
 
   /// Counts the commits of each member that does not follow its leader.
@@ -87,6 +90,11 @@ package struct Inquiry {
       members[index].followUp = reply["answers"].flatMap { MemberReply($0, having: "ways") }
       if members[index].followUp == nil { members[index].failure = reply.failure ?? MemberReply.unreadable }
     }
+  }
+
+  /// One for each member.
+  mutating func learn(arrivals: [ScriptRun.Reply?]) {
+    for (index, reply) in zip(members.indices, arrivals) { members[index].getsNoChecks = reply?["nothing"] != nil }
   }
 
   /// False if nothing at all is known of the present.

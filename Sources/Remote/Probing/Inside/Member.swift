@@ -11,6 +11,8 @@ struct Member {
   private(set) var reply: MemberReply?
   var followUp: MemberReply?
   var wal: DivergedWAL?
+  /// Whether its container accepted no connection in a time in which a health check was due.
+  var getsNoChecks = false
   /// Why a reply is missing.
   var failure: String?
 
@@ -106,7 +108,7 @@ struct Member {
     member.isBusyPrimary = reply?.mayBusyServerCommit == true
     (member.isLoopRunning, member.reachesSender) = (reply?.isLoopRunning, reply?.reachesSender)
     member.laterPosition = followUp?.watchedPosition
-    (member.freeBytes, member.wal) = (reply?.freeBytes, wal)
+    (member.freeBytes, member.data, member.wal) = (reply?.freeBytes, reply?.data, wal)
     (member.reachesStore, member.unreached) = (reply?.reachesStore, reply?.unreached ?? [:])
     return member
   }

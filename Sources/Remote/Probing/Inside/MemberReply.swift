@@ -69,6 +69,11 @@ struct MemberReply {
   var cluster: String? { self["scope"].map { $0 + (json["group"]?.integer.map { "/\($0)" } ?? "") } }
   var postmaster: Int? { json["postmaster"]?.integer }
   var freeBytes: Int? { json["disk"]?["free"]?.integer }
+  var data: InsideAnswers.Lineage? {
+    json["lineage"]?["system"]?.word.map {
+      InsideAnswers.Lineage(systemIdentifier: $0, timeline: json["lineage"]?["timeline"]?.integer)
+    }
+  }
   var refusesReads: Bool { rest("patroni")?.json["body"]?["tags"]?["noloadbalance"]?.boolean == true }
   var serverFacts: ServerFacts? { json["server"]?["facts"].flatMap(ServerReader.facts) }
   var isLeading: Bool {

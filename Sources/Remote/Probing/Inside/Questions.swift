@@ -41,6 +41,13 @@ struct Questions {
     return probe(member, with: .followUp, ["entrances": .array(sessions), "allows_md5": allowsMD5, "awaited": awaited])
   }
 
+  /// Nil unless a proxy may be checking an old address of this member.
+  func arrival(at member: Member, along routes: RouteMap) -> ScriptRun? {
+    let intervals: [Double] = routes.proxies(thatMayLack: member).compactMap(\.route?.fixedCheckInterval)
+    guard let longest = intervals.max(), let address = member.site.address else { return nil }
+    return run("arrival", at: address, of: member.site, ["seconds": "\(Int(longest) + 2)"])
+  }
+
   func lineage(of leader: Member) -> ScriptRun? { probe(leader, with: .lineage, [:]) }
 
   func wal(of member: Member, after lineage: JSONValue) -> ScriptRun? {

@@ -12,6 +12,8 @@ struct RouteMap {
 
   /// A pooler, a proxy and a member's own pooler; the limit also ends a loop.
   private static let longestChain = 3
+  /// Nobody wants to wait longer for a health check, in seconds.
+  private static let longestCheckInterval: Double = 10
 
   func isUnreached(_ target: Route.Target, from entrance: Entrance) -> Bool {
     target.address.flatMap { replies[entrance.site.node]?.unreached.contains($0) } == true
@@ -45,6 +47,20 @@ struct RouteMap {
     let names = route.otherBackends.union([route.name])
     guard names.isSubset(of: siblings.compactMap(\.route?.name)) else { return nil }
     return siblings.filter { $0.route.map { names.contains($0.name) } == true }
+  }
+
+  /// The routes without statistics that resolved this standby's name before its container last started.
+  ///
+  /// Docker may have given it another address then. HAProxy logs nothing about that, as the server was DOWN before.
+  func proxies(thatMayLack member: Member) -> [Entrance] {
+    guard member.site.container != nil, member.reply?.serverFacts?.isInRecovery == true, let age = member.patroni.age
+    else { return [] }
+    return entrances.filter { proxy in
+      guard let interval = proxy.route?.fixedCheckInterval, interval <= Self.longestCheckInterval,
+        proxy.program.isRunning, proxy.program.age ?? 0 > age, statistics(of: proxy).isEmpty
+      else { return false }
+      return members(behind: proxy).contains { $0.id == member.id }
+    }
   }
 
   // MARK: - What a route is meant to lead to

@@ -65,6 +65,11 @@ struct Ways {
         answer.lost.append(name)
       }
     }
+    for member in members where member.getsNoChecks {
+      if routes.proxies(thatMayLack: member).contains(where: { $0.id == entrance.id }) {
+        answer.lost.append(member.name)
+      }
+    }
     for other in entrances where other.program == entrance.program && other.route?.isForAnyStandby == true {
       guard let route = other.route, let port = route.port, [.nowhere, .closed].contains(way(of: other)) else {
         continue

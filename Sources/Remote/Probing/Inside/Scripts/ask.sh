@@ -117,3 +117,16 @@ entrance() {
   printf '%s\n' "$table"
   mark end
 }
+
+# The connections that this container has accepted since its start.
+accepted() { awk '$1 == "Tcp:" && $7 ~ /^[0-9]+$/ { print $7 }' /proc/net/snmp; }
+
+# Waits so many seconds for any connection, such as a health check.
+arrival() {
+  before=$(accepted)
+  while [ -n "$before" ] && [ "$(accepted)" = "$before" ]; do
+    [ $((seconds -= 1)) -ge 0 ] || { mark nothing; break; }
+    sleep 1
+  done
+  mark end
+}

@@ -74,6 +74,13 @@ class Round(Probe):
             PGPORT=port if port != "5432" else None,
             PGDATABASE=self.postgres.get("database", "postgres") if self.user != "postgres" else None)
 
+    def lineage(self, answer: Json) -> None:
+        """From the files, since a stopped server cannot be asked."""
+        with open(f"{self.data}/global/pg_control", "rb") as file:
+            answer["system"] = str(CONTROL_HEAD.unpack(file.read(CONTROL_HEAD.size))[0])
+        segments = [name for name in os.listdir(f"{self.data}/pg_wal") if re.fullmatch("[0-9A-F]{24}", name)]
+        answer["timeline"] = int(max(segments)[:8], 16)
+
     def disk(self, answer: Json) -> None:
         disks = [os.statvfs(path) for path in (self.data, f"{self.data}/pg_wal") if os.path.isdir(path)]
         answer["free"] = min(disk.f_bavail * disk.f_frsize for disk in disks if disk.f_blocks)
@@ -231,6 +238,7 @@ class Round(Probe):
         if self.request["servers"]:
             self.start(self.answers["server"], self.server)
         self.answers["disk"] = self.start({}, self.disk)
+        self.answers["lineage"] = self.start({}, self.lineage)
         self.ask_patroni("patroni", "liveness")
         for peer in self.request["peers"]:
             if peer["scope"] == self.config.get("scope"):
