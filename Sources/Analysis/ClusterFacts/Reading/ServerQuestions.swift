@@ -33,7 +33,7 @@ public enum ServerQuestions {
       'commit_modes', to_json(ARRAY(SELECT DISTINCT lower(split_part(entry, '=', 2))
         FROM pg_db_role_setting, unnest(setconfig) AS entry WHERE split_part(entry, '=', 1) = 'synchronous_commit')),
       'settings', (SELECT json_agg(json_build_object('name', name, 'value', current_setting(name)))
-        FROM pg_settings WHERE name IN (\(settings)))
+        FROM pg_settings WHERE name IN (\(settings)) AND NOT (\(hidesServersCommitMode)))
     )
     """
 
@@ -59,6 +59,10 @@ public enum ServerQuestions {
       ("lock_timeout", String(milliseconds)), ("search_path", "pg_catalog"),
     ]
   }
+
+  /// A stricter `synchronous_commit` for the asking role or database says nothing about the application's sessions.
+  private static let hidesServersCommitMode: String =
+    "name = 'synchronous_commit' AND source IN ('user', 'database', 'database user') AND setting NOT IN ('off', 'local')"
 
   private static let settings = settingNames.map { "'\($0)'" }.joined(separator: ", ")
 
