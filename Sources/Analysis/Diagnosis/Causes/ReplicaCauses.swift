@@ -30,7 +30,7 @@ extension RootCauseReader {
     """
 
   var replicaCauses: [Hypothesis] {
-    [walRemoved, divergence, systemID, authentication, network, cutOff, standstill, lag]
+    [walRemoved, divergence, systemID, authentication, network, cutOff, standstill, synchronousStall, lag]
   }
 
   private var name: String { facts.subject ?? "a standby" }
@@ -157,6 +157,15 @@ extension RootCauseReader {
     return cause
   }
 
+  private var synchronousStall: Hypothesis {
+    var cause = hypothesis(.patroniStalled, facts.tracks.manager.component)
+    guard let stall = facts.synchronousStall else { return cause }
+    cause.support(0.6, by: [stall.last, stall.replacement]) {
+      "The synchronous standby \(name) stood still, or its \(facts.tracks.agentName) did, until the leader replaced it."
+    }
+    return cause
+  }
+
   private var lag: Hypothesis {
     var cause = hypothesis(.replicaLag)
     cause.support(0.7, by: facts.draft.all(.replicaLag).first?.evidence ?? []) {
@@ -189,5 +198,19 @@ extension RootCauseReader {
       "\(facts.tracks.agentName) found no data on \(member), although it had been running before."
     }
     return cause
+  }
+}
+
+extension IncidentFacts {
+  /// Nil unless the incident begins with it.
+  var synchronousStall: SynchronousStall? {
+    subject.flatMap { tracks.synchronousStalls(of: $0).first { $0.window.from == start } }
+  }
+
+  /// Whether a synchronous standby stood still, and no client is seen to write meanwhile.
+  var mayCommitsHaveWaited: Bool {
+    guard kind == .replicaOutage, let stall = synchronousStall else { return false }
+    let certain = Window(from: stall.last.at + tracks.timing.round, to: stall.replacement.at - Slack.step)
+    return tracks.clients.writesSucceeded.within(certain).isEmpty
   }
 }

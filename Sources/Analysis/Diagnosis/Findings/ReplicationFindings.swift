@@ -139,11 +139,23 @@ extension FindingDetectors {
   }
 
   var commitsWaiting: Finding? {
-    guard let lack = facts.episode(.noSynchronousStandby), let member = lack.member else { return nil }
+    guard let lack = facts.episode(.noSynchronousStandby), let member = lack.member else { return possibleWait }
     let isLeader = facts.tracks.leadership.terms.last?.member == member
     let goesOn = facts.status != .resolved && isLeader && facts.conditions.commitsWait(on: member)
     return facts.finding(.commitsWaiting, goesOn ? .critical : .warning, member: member, by: lack.evidence) {
       "Commits on \(member) \(goesOn ? "wait" : "waited") for a synchronous standby."
+    }
+  }
+
+  private var possibleWait: Finding? {
+    guard facts.mayCommitsHaveWaited, let stall = facts.synchronousStall else { return nil }
+    return facts.finding(
+      .commitsWaiting,
+      .warning,
+      member: stall.replacement.member,
+      by: [stall.last, stall.replacement]
+    ) {
+      "Commits may have waited\(stall.window.lengthText) for the synchronous standby \(facts.subject ?? ""), which was silent."
     }
   }
 }

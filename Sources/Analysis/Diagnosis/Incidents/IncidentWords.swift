@@ -35,6 +35,7 @@ struct IncidentWords {
 
   /// Lost writes and two primaries, which matter more than the length of the outage.
   private var harm: String {
+    if facts.mayCommitsHaveWaited, impact.writeOutage == nil { return ", commits may have waited for it" }
     let dual = isDualProven && facts.kind != .splitBrain ? ", two primaries" : ""
     let lost = impact.lostWrites
     if lost.verdict == .possible, let count = lost.lower, count > 0 {

@@ -65,6 +65,10 @@ extension ReplicaTrouble {
     return (peerReport ?? failedCheck).map { [trouble(from: last.at, to: nil, by: last, $0)] } ?? []
   }
 
+  var stalls: [Disturbance] {
+    tracks.synchronousStalls(of: member).map { trouble(from: $0.last.at, to: $0.wokeAt, by: $0.last, $0.replacement) }
+  }
+
   /// Whether an operator or the agent ordered the stop: for a restart, a copy or a rewind.
   private func isOrdered(at instant: Instant) -> Bool {
     let window = Window(from: instant - tracks.timing.retryTimeout, to: instant + tracks.timing.retryTimeout)

@@ -19,7 +19,8 @@ struct ReplicaTrouble: ReadsConditions {
         merged.append(next)
       }
     }
-    return merged + lags
+    // Any other trouble has a line that dates it better than a silence.
+    return merged + stalls.filter { stall in !merged.contains { $0.window.overlaps(stall.window) } } + lags
   }
 
   func trouble(from start: Instant, to end: Instant?, by evidence: Occurrence?...) -> Disturbance {

@@ -80,7 +80,16 @@ extension Silences {
     // Lines without an event are signs of life, too, unless they may be those of a pooler in the same container.
     let heard = tracks.poolers.sharedSources.contains(last.source) ? nil : tracks.coverage.times(of: last.source).last
     if log.lastAt > (heard ?? last.at) + agent.pace.overdue || hasMissedEndOfStream(member) { return true }
+    if hasMissedShutdown(member, after: last) { return true }
     return seconds > agent.pace.round + Slack.burst && isDroppedFromReads(member, after: last)
+  }
+
+  /// A running Patroni follows `database system is shut down` with `Postgresql is not running.` in its next round.
+  private func hasMissedShutdown(_ member: String, after last: Occurrence) -> Bool {
+    guard let shutdown = tracks.servers[member]?.spans.last?.began, shutdown.kind == .serverShutDown,
+      shutdown.source == last.source, shutdown.at > last.at
+    else { return false }
+    return log.lastAt > shutdown.at + tracks.timing.pace(of: member).round + Slack.step
   }
 
   /// Whether a standby that had passed a proxy's checks has ceased to answer them.
