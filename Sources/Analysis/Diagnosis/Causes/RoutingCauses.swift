@@ -220,6 +220,14 @@ extension RootCauseReader {
       "\(facts.tracks.agentName) on \(leader), which answers the proxy's health check, logged nothing\(pause?.silence.lengthText ?? ""): "
         + "it stood still, or its whole host did."
     }
+    // A thread of ZooKeeper's client keeps the session, so the lock does not show that Patroni's loop runs.
+    let isLockNoProof: Bool = facts.storeName == "zookeeper" && stall == nil && pause == nil
+    let agent: AgentHistory? = facts.tracks.agents[leader]
+    let last: Occurrence? = agent?.silence(reaching: down.at) == nil ? nil : agent?.lastSign(upTo: down.at)
+    stalled.support(0.7, if: isLockNoProof && last != nil, by: [last, down]) {
+      "\(facts.tracks.agentName) on \(leader), which answers the proxy's health check, has fallen silent. "
+        + "Its ZooKeeper session keeps the leader lock, so no standby takes over."
+    }
     return stalled
   }
 

@@ -156,10 +156,13 @@ private struct StoreSigns {
     }
     self.quorum = quorum
     self.affected = affected
-    let users = others.filter { !unclear.contains($0) }.filter { other in
+    // On Kubernetes, a standby reads from a cache and seldom writes, so its rounds go on without the API.
+    let isCached = facts.storeName == "kubernetes"
+    let witnesses = others.filter { !isCached || affected.contains($0) || $0 == facts.change?.newPrimary }
+    let users = witnesses.filter { !unclear.contains($0) }.filter { other in
       facts.tracks.agents[other]?.lastRound(in: Window(from: loss.at + Slack.tick, to: until)) != nil
     }
-    self.others = users.isEmpty ? others : users
+    self.others = users.isEmpty ? witnesses : users
     isStoreUsed = !users.isEmpty
     isUsedByNext = facts.change.map { !affected.contains($0.newPrimary) } ?? false
     losses = facts.tracks.store.losses(around: span)
@@ -262,6 +265,9 @@ private struct StoreSigns {
 
 extension IncidentFacts {
   var storeComponent: String { tracks.store.name ?? "dcs" }
+
+  /// The kind of DCS, by its own log or by the agents' lines.
+  var storeName: String? { tracks.store.nameByAgents ?? tracks.store.name }
 
   /// The members whose agents' logs are there.
   var membersWithAgentLog: [String] {

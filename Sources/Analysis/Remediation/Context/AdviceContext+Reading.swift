@@ -117,7 +117,12 @@ extension AdviceContext {
 extension StoreOutlook {
   init(observations: Observations) {
     let (refusal, cutOff, isNetworkBlamed) = observations.conditions.storeAtEnd
-    let heard = observations.tracks.agents.filter { $0.value.isHeard }.keys
+    // On Kubernetes, only the leader writes in every round; a standby's rounds come from a cache.
+    let isCached: Bool = observations.tracks.store.nameByAgents == "kubernetes"
+    let leader: String? = observations.tracks.leadership.terms.last?.member
+    let heard = observations.tracks.agents.filter { $0.value.isHeard }.keys.filter {
+      !isCached || $0 == leader || cutOff.contains($0)
+    }
     let logging = heard.filter {
       cutOff.contains($0) || ![.silent, .stopped].contains(observations.conditions.end(of: $0).agent?.value)
     }

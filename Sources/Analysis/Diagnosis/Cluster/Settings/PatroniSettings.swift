@@ -35,10 +35,14 @@ extension SettingsReader {
       let renewed = facts.tracks.agents[change.oldPrimary]?.lastRound(in: .upTo(expiry.renewedAt)),
       renewed.at == expiry.renewedAt
     else { return nil }
+    // Consul's and ZooKeeper's sessions have limits of their own, and a new leader of etcd renews every lease.
+    let waiting = Window(from: expiry.renewedAt, to: expiry.freeAt)
+    guard !["consul", "zookeeper"].contains(facts.storeName), !tracks.hasStoreElection(in: waiting)
+    else { return nil }
     let seconds = expiry.freeAt.seconds(since: expiry.renewedAt)
     let doubt = renewed.uncertainty + (change.acquired?.uncertainty ?? 0)
     // A standby that still names the old leader had read the lock shortly before.
-    let held = Window(from: expiry.renewedAt, to: expiry.freeAt).widened(bySeconds: -Slack.tick)
+    let held = waiting.widened(bySeconds: -Slack.tick)
     let seen = tracks.lastFollowing(of: change.oldPrimary, in: held)
     // A candidate may notice the free lock late, so only what it read counts; without such a line it checks once per
     // loop.

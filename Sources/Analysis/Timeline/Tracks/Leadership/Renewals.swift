@@ -27,6 +27,8 @@ extension ClusterTracks {
     return lastReading?.advanced(bySeconds: -timing.ttl)
   }
 
+  package func hasStoreElection(in window: Window) -> Bool { log.occurrences.contains(.dcsLeaderElected, in: window) }
+
   static func lockReadings(by agents: [String: AgentHistory], _ occurrences: Occurrences, _ directory: MemberDirectory)
     -> [String: [Instant]]
   {
