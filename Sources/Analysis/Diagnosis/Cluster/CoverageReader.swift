@@ -43,9 +43,9 @@ struct CoverageReader: ReadsObservations {
     }
   }
 
-  /// A container that was created anew has no earlier lines that a command could fetch.
+  /// A container or pod that was created anew has no earlier lines that a command could fetch.
   private func beginsWithStart(_ source: SourceID) -> Bool {
-    guard log.sources[source]?.isOfCompose == true,
+    guard let place = log.sources[source], place.isOfCompose || [.kubectl, .stern].contains(place.framing),
       let member = log.directory.member(ofSource: source),
       let first = tracks.coverage.times(of: source).first, let start = tracks.agents[member]?.starts.first
     else { return false }
@@ -77,8 +77,11 @@ struct CoverageReader: ReadsObservations {
       case nil: gaps.compactMap { question($0, about: member) }
       }
     guard !open.isEmpty else { return nil }
-    return "More of \(member)'s log would show \(open.prefix(3).joined(separator: "; ")): "
-      + access.command(for: member, component: component.name)
+    let gain: String = "More of \(member)'s log would show \(open.prefix(3).joined(separator: "; "))"
+    if missingPart(of: source) == .beginning, beginsWithStart(source) {
+      return gain + ". If it was created anew, only a log store has those lines."
+    }
+    return gain + ": " + access.command(for: member, component: component.name)
   }
 
   /// A silence matters only during an incident.

@@ -18,6 +18,7 @@ enum RebuildDataDirectory: DataReplacement {
     let question =
       advice.state(of: member).isForeign
       ? " Before that, find out what is wrong: its data or the identifier in the DCS." : ""
+    if member.runtime.kind == .pod { return newVolume(for: member, asking: question, in: advice) }
     return Step(
       code: code,
       urgency: .now,
@@ -42,6 +43,24 @@ enum RebuildDataDirectory: DataReplacement {
     )
   }
 
+  /// A pod's container ends with Patroni, so no command can be run in it.
+  private static func newVolume(for member: MemberOutlook, asking question: String, in advice: Advice) -> Step {
+    let claims: String = "'{.spec.volumes[*].persistentVolumeClaim.claimName}'"
+    return Step(
+      code: code,
+      urgency: .now,
+      member: member.name,
+      summary: "Give \(member.name) an empty volume, so that Patroni copies the data of \(advice.leaderName): find its "
+        + "volume claim, take a snapshot, then delete the claim and the pod.\(question)",
+      commands: [Command("kubectl get pod \(member.runtime.word) --output jsonpath=\(claims)", .reads)],
+      risk: "Deleting the claim may delete the volume, with all writes that only \(member.name) has.",
+      conditions: [.leaderRuns],
+      preconditions: preconditions(for: member, in: advice),
+      verify: verify(member, in: advice),
+      answers: answers(in: advice)
+    )
+  }
+
   private static func commands(for member: MemberOutlook) -> [Command] {
     let directory = member.dataDirectoryWord
     let links = "\(directory) -type l"
@@ -49,24 +68,17 @@ enum RebuildDataDirectory: DataReplacement {
     // A second paste would move the new data away from its running server.
     let isFirst = "! -e \(directory).aside"
     let place = member.runtime
-    switch place.kind {
-    case .host:
+    if place.kind == .host {
       return [
         place.runningHere("sudo test \(isFirst)"), place.stopping(), place.runningHere("sudo find \(links)").reading,
         place.runningHere("sudo mv \(move)"),
         place.starting(),
       ]
-    case .container, .composeService:
-      return [
-        place.runningBeside("test", isFirst), place.runningBeside("find", links).reading,
-        place.runningBeside("mv", move),
-        place.starting(),
-      ]
-    case .pod:
-      return [
-        place.running("test \(isFirst)"), place.running("find \(links)").reading, place.running("mv \(move)"),
-        place.restarting(),
-      ]
     }
+    return [
+      place.runningBeside("test", isFirst), place.runningBeside("find", links).reading,
+      place.runningBeside("mv", move),
+      place.starting(),
+    ]
   }
 }
