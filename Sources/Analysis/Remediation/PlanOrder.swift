@@ -9,6 +9,9 @@ private enum PlanRank: Comparable {
 }
 
 extension Advice {
+  /// Whether clients fail beside a working leader, so that no start of a standby restores their writes.
+  var isOnlyRouteNeeded: Bool { context.isLeaderHealthy && areClientsShutOut && !context.isStackStopped }
+
   /// Steps of one stage keep their order.
   func inOrder(_ steps: [GuardedStep]) -> [GuardedStep] {
     func members(_ code: RemedyCode) -> [String?] { steps.filter { $0.code == code }.map(\.member) }
@@ -36,7 +39,7 @@ extension Advice {
         has(.fenceOldPrimary) && context.proxy.isDocker
           || context.members.contains { $0.isHalted || $0.runtime.container?.lostNetworks?.isEmpty == false }
           ? .lastRoute : .route
-      case .restartProxy: has(.restartMember) ? .lateRoute : .route
+      case .restartProxy: has(.restartMember) && !isOnlyRouteNeeded ? .lateRoute : .route
       case .restoreDCS: .lock
       case .restoreDCSMember: .members
       case .inspectCluster where step.purpose == .identification: .server

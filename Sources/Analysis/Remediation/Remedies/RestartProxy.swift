@@ -17,7 +17,7 @@ enum RestartProxy: RemedyDefinition {
 
   static func remedies(in advice: Advice) -> [Step] {
     let asked = advice.askedEntrances(.proxy)
-    guard !asked.isEmpty else { return [presumed(in: advice)].compactMap(\.self) }
+    guard !asked.isEmpty else { return [presumed(in: advice)].compactMap { $0.map { withNameHint($0, in: advice) } } }
     let halted = asked.filter { $0.trouble != nil }.map { proxy in
       var step = step(proxy.revivalWords(for: proxy.title), proxy.reviving)
       if proxy.process == .absent { step.conditions = conditionsOfStart(of: proxy, in: advice) }
@@ -32,6 +32,15 @@ enum RestartProxy: RemedyDefinition {
     loading(proxy, by: proxy.reloadingProxy) {
       "\($0.capitalised) the proxy, so that it looks up \(listText(members)) anew."
     }
+  }
+
+  /// The name of a stopped container does not resolve, which ends HAProxy unless it has `init-addr none`.
+  private static func withNameHint(_ start: Step, in advice: Advice) -> Step {
+    let stopped: [String] = advice.concerned.filter(\.isHalted).map(\.name)
+    guard advice.isOnlyRouteNeeded, !stopped.isEmpty else { return start }
+    var step: Step = start
+    step.conditions.append(.precaution("if it exits over an unknown name, start \(listText(stopped)) first"))
+    return step
   }
 
   /// By the log alone.
