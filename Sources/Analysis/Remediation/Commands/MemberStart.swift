@@ -28,20 +28,15 @@ struct MemberStart {
     case "running" where isUnclear:
       explanation = " Its container runs, but Patroni is silent."
       (commands, sequels) = ([advice.commands.look], [Step.Sequel("if it is still missing", [kill, start])])
-    case nil where isUnclear && member.silence == .unexplained && member.name != advice.context.leader:
-      explanation = " It has only fallen silent; if it runs, the start changes nothing."
-      if place.isDocker { explanation += Runtime.ifPaused }
-      if place.isDocker { commands += check }
     case nil where isUnclear && place.isDocker:
       // Docker answers the start of a paused container with the advice to unpause it.
-      if Self.mayBeSuperseded(member, in: advice) {
-        explanation = " If its container is paused, the start fails. Kill it then: unpausing can cause split brain."
-      } else {
-        explanation = " If its container is paused, the start fails."
-      }
+      let warning = Self.mayBeSuperseded(member, in: advice) ? " Never unpause it: that can cause split brain." : ""
+      explanation = " It may be frozen instead, so check first." + warning
       (commands, sequels) = (
-        [start] + check, [Step.Sequel("if it is paused, or runs and stays silent", [kill, start])]
+        check + [start], [Step.Sequel("if it is paused, or runs and stays silent", [kill, start])]
       )
+    case nil where isUnclear && member.silence == .unexplained && member.name != advice.context.leader:
+      explanation = " It has only fallen silent; if it runs, the start changes nothing."
     case nil where isUnclear && place.kind == .host:
       explanation = " If its host is frozen, reset it instead of resuming it; if Patroni hangs there, restart that."
     // A container that is off its network and silent may be stopped, or disconnected and frozen.
@@ -53,6 +48,7 @@ struct MemberStart {
 
   /// Whether it was the primary, and another member is or may become that.
   private static func mayBeSuperseded(_ member: MemberOutlook, in advice: Advice) -> Bool {
+    guard !member.hasNeverWritten else { return false }
     guard member.name == advice.context.leader else { return advice.state(of: member).isOldPrimary }
     return !advice.context.isPaused && advice.context.members.contains { $0.name != member.name && !$0.isHalted }
   }

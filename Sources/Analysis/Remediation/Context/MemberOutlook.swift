@@ -53,6 +53,8 @@ struct MemberOutlook: Hashable, Sendable {
   var isNameGuessed = false
   /// Whether its last lines show a standby, for one that cannot answer.
   var wasStandby = false
+  /// Whether it has only ever been in a standby cluster, whose leader has no writes of its own.
+  var hasNeverWritten = false
   /// Whether the last table of the members shows it on an earlier timeline than the leader, and not streaming.
   var isListedOnOldTimeline = false
   /// Whether a tag excludes it from a failover, also from a manual one.
@@ -64,7 +66,8 @@ struct MemberOutlook: Hashable, Sendable {
 
   /// Nil if its WAL shows that there is nothing to discard.
   var rejoinRisk: String? {
-    wal?.hasCommits == false && !mayHaveLostWrites ? nil : "Writes that only \(name) has are discarded when it rejoins."
+    let hasNoOwnWrites: Bool = hasNeverWritten || wal?.hasCommits == false && !mayHaveLostWrites
+    return hasNoOwnWrites ? nil : "Writes that only \(name) has are discarded when it rejoins."
   }
 
   /// Whether the whole member has to be started, as no Patroni is there to start its server.
@@ -145,6 +148,9 @@ extension MemberOutlook {
     runtime.serverPort = observations.log.configuration.placeholders["PGPORT"]
     runtime.supervised["patroni"] = observations.tracks.supervision(ofAgentOf: name)
     isListedOnOldTimeline = observations.conditions.listing?.isLeftBehind(name) == true
+    hasNeverWritten =
+      observations.conditions.isStandbyCluster(at: observations.log.lastAt)
+      && observations.tracks.servers[name]?.writableSpans.isEmpty == true
     isTaggedNotToLead = end.isTaggedNotToLead
     (silence, cannotFollow) = (observations.silences.silence(of: name)?.meaning, end.cannotFollow)
     isNameGuessed =
