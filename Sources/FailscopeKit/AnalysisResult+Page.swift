@@ -8,7 +8,7 @@ extension AnalysisResult {
   package func pageEvents(with lines: [NearbyLine]) -> [PageEvent] {
     let members = SourceMembers(self)
     // Routine gives way first.
-    let events = events.filter { $0.event.kind != .remark }
+    let events = sharedEvents().filter { $0.event.kind != .remark }
     let kept = (events.filter { $0.event.kind.routine != .never } + events.filter { $0.event.kind.routine == .never })
       .suffix(PageEvent.most - lines.count)
     let near = Set(lines.map(\.arrival))

@@ -10,7 +10,7 @@ public struct NearbyLine: Sendable {
   public let number: Int, arrival: Int
   public let text: String
   public let at: Instant
-  /// The prose and configuration just before it, which show whether it goes on with a secret.
+  /// The prose and configuration just before it in its file, which show whether it goes on with a secret.
   public let omitted: [String]
 }
 
@@ -20,7 +20,9 @@ extension AnalysisResult {
   /// Reads the input again for the lines around those that tell the story, in its order; pipes must have been saved.
   public func nearbyLines() -> [NearbyLine] {
     guard let (plan, catalogue) = reading else { return [] }
-    let bySource = Dictionary(grouping: events, by: \.event.source)
+    let shared: [TimedEvent] = sharedEvents()
+    let clusterLines: ClusterLines = clusterLines()
+    let bySource = Dictionary(grouping: shared, by: \.event.source)
     let own = bySource.mapValues { $0.sorted { $0.event.arrival < $1.event.arrival } }
     let anchors = anchors(bySource)
     func count(_ radius: Int) -> Int {
@@ -29,17 +31,21 @@ extension AnalysisResult {
     let radius = (0..<Self.mostLines).partitioningIndex { count($0) > Self.mostLines }
     var reader = LineReader(plan: plan)
     let (post, batches) = reader.post(catalogue)
-    var (first, ahead, posted, omitted) = (batches[...], anchors[...], post?.lines[...], [String]())
+    var (first, ahead, posted) = (batches[...], anchors[...], post?.lines[...])
+    var omitted: [Int?: [String]] = [:]
     var (lines, latest, begun) = ([NearbyLine](), [SourceID: Instant](), Set<SourceID>())
     while !ahead.isEmpty, let batch = first.popFirst() ?? reader.next() {
       for (arrival, record) in zip(batch.firstArrival..., batch.lines) {
-        if let line = posted?.popFirst(), record.length == 0 { omitted.append(line.text) }
+        let input: Int? = sources[SourceID(Int(record.source))]?.input
+        if let line = posted?.popFirst(), record.length == 0 { omitted[input, default: []].append(line.text) }
         ahead = ahead.drop { $0 + radius < arrival }
         guard let anchor = ahead.first, anchor - radius <= arrival else {
           if !begun.isEmpty { (begun, latest) = ([], [:]) }
           continue
         }
         guard record.length > 0, case let source = SourceID(Int(record.source)) else { continue }
+        // The page has the events of all other programs in any case.
+        guard clusterLines.contains(source: record.source, program: record.program) else { continue }
         let text = String(decoding: batch.bytes[record.range].prefix(Self.longestLine), as: UTF8.self)
         let known = own[source].map { all in all[max(0, all.partitioningIndex { $0.event.arrival > arrival } - 1)] }
         let time = known.flatMap {
@@ -62,7 +68,7 @@ extension AnalysisResult {
             arrival: arrival,
             text: text,
             at: at,
-            omitted: exchange(&omitted, with: [])
+            omitted: omitted.removeValue(forKey: input) ?? []
           )
         )
       }

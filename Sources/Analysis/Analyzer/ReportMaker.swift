@@ -194,6 +194,11 @@ public struct ReportMaker: Sendable {
       )
     }
     judged.classified.judgeOutsiders(among: &judged.sources, given: options.clients, catalogue)
+    // What is left of a configuration file is masked as a setting.
+    let settings = Set(material.documents.map(\.path))
+    for (index, source) in judged.sources.enumerated() where !source.isNamedByPrefix && settings.contains(source.path) {
+      judged.sources[index].isOfUnknownProgram = false
+    }
     JoinedFiles.separate(in: &judged, components: components)
     judged.areSourcesJudged = true
     return judged

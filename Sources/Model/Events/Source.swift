@@ -26,6 +26,8 @@ public struct Source: Hashable, Sendable {
   public var origin: Origin?
   /// Set once its own lines have been judged, if it is no part of the cluster.
   public var outsider: Outsider?
+  /// Whether none of its lines shows a program that has a parser, so that they may hold anybody's data.
+  package var isOfUnknownProgram = false
   /// The instances of systemd's templates that wrote its lines, such as `patroni@15-shop`.
   public var units: Set<String> = []
   /// Whether its prefix is that of `podman-compose logs`, as in `[pg1] |`.
@@ -109,4 +111,9 @@ public enum Framing: String, CaseIterable, Hashable, Sendable {
   case syslogRFC3164 = "syslog_rfc3164"
   case syslogRFC5424 = "syslog_rfc5424"
   case svlogd
+
+  /// Whether the lines come from a host's journal or syslog.
+  package var isOfHost: Bool {
+    [.journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424].contains(self)
+  }
 }

@@ -32,6 +32,9 @@ package struct CaseBuilder {
   /// Lines read before each kept range, which may begin in the middle of a statement.
   private static let leadIn = 200
 
+  /// By input, the lines of other services that the report does not use.
+  private typealias Withheld = [Int: UsedLines.Withheld]
+
   /// A log: its name in the bundle, and the file to read it from.
   private struct InputFile {
     var name: String
@@ -40,8 +43,9 @@ package struct CaseBuilder {
     var input: Int
     var firstLine: Int
 
-    func lines(keeping ranges: [[ClosedRange<Int>]]) throws -> KeptLines {
-      try KeptLines(of: path, keeping: ranges[input], first: firstLine)
+    func lines(keeping ranges: [[ClosedRange<Int>]], without withheld: Withheld = [:]) throws -> KeptLines {
+      let kept: [ClosedRange<Int>] = ranges[input].subtracting(withheld[input]?.ranges ?? [])
+      return try KeptLines(of: path, keeping: kept, first: firstLine, withheld: withheld[input])
     }
   }
 
@@ -73,6 +77,7 @@ package struct CaseBuilder {
     var ranges: [[ClosedRange<Int>]]
     var context: Double?
     var keptLines: Int
+    var withheld: Withheld = [:]
   }
 
   /// An excerpt to try: line numbers of each input.
@@ -83,8 +88,12 @@ package struct CaseBuilder {
     var folder = try ScratchFolder()
     let plan = InputPlan(logsAt: paths)
     let inputs = try inputs(of: plan, &folder)
-    let (whole, configuration, cuts) = try analyze(paths, inputs)
-    let selection = try select(from: cuts, inputs, whole, configuration)
+    let (whole, configuration, cuts, withheld) = try analyze(paths, inputs)
+    var selection = try select(from: cuts, inputs, whole, configuration)
+    selection.withheld = try mostWithheld(among: withheld, from: selection, inputs, whole, configuration)
+    selection.keptLines = selection.ranges.enumerated().reduce(0) { count, input in
+      input.element.subtracting(selection.withheld[input.offset]?.ranges ?? []).reduce(count) { $0 + $1.count }
+    }
     let (redactor, widths) = try redactor(for: whole, inputs, selection)
     let report = redactor.redacted(whole)
     let names = CasePaths.names(
@@ -143,10 +152,11 @@ package struct CaseBuilder {
 
   // MARK: - Selecting
 
-  /// The report on all lines, and the excerpts to try, in order.
+  /// The report on all lines, the excerpts to try, and the lines to withhold, in order.
   ///
   /// They are all worked out here, so that the events are freed before the next analysis.
-  private func analyze(_ paths: [String], _ inputs: Inputs) throws -> (Report, ConfigurationSummary?, [Cut]) {
+  private func analyze(_ paths: [String], _ inputs: Inputs) throws -> (Report, ConfigurationSummary?, [Cut], [Withheld])
+  {
     var options = options
     options.window = LogAnalyzer.window
     options.keepsSightings = true
@@ -155,7 +165,11 @@ package struct CaseBuilder {
     guard whole.isRecognised else {
       throw Failure(whole.export == nil ? "no line was recognised, so there is nothing to bundle." : whole.refusal)
     }
-    guard inputs.isLong || !whole.report.incidents.isEmpty else { return (whole.report, whole.configuration, []) }
+    let hasOtherWriters: Bool = whole.sharedEvents().count < whole.events.count
+    let withheld: [Withheld] = (hasOtherWriters ? [false, true] : [false]).map(whole.withheldLines)
+    guard inputs.isLong || !whole.report.incidents.isEmpty else {
+      return (whole.report, whole.configuration, [], withheld)
+    }
     let held = whole.events.map { EventPlace($0.event, at: $0.at) }
     let excerpt = try Excerpt(report: whole.report, sources: whole.sources, places: [whole.discarded, held])
     let cuts = Self.contexts.flatMap { context in
@@ -163,7 +177,7 @@ package struct CaseBuilder {
         (context, excerpt.lines(counts: inputs.lines, context: context, isBrief: isBrief))
       }
     }
-    return (whole.report, whole.configuration, cuts)
+    return (whole.report, whole.configuration, cuts, withheld)
   }
 
   /// The smallest excerpt that gives the same report, or for a long log the same incidents.
@@ -171,10 +185,6 @@ package struct CaseBuilder {
     throws -> Selection
   {
     let everything = Selection(ranges: inputs.lines.map { [1...max(1, $0)] }, keptLines: inputs.lines.reduce(0, +))
-    let names = inputs.files.map(\.name)
-    var options = options
-    options.configuration = configuration
-    let replay = CaseReplay(names: names, standardInput: inputs.standardInput, options: options, runner: runner)
     // Logs are cut at different times, and one that is silent while others go on looks like an outage.
     let uncut = inputs.isLong ? [[], inputs.small].distinct : [[]]
     var tried: Set<[[ClosedRange<Int>]]> = []
@@ -183,18 +193,47 @@ package struct CaseBuilder {
         let ranges = cut.indices.map { uncut.contains($0) && inputs.lines[$0] > 0 ? everything.ranges[$0] : cut[$0] }
         let keptLines = ranges.joined().reduce(0) { $0 + $1.count }
         guard keptLines < everything.keptLines, tried.insert(ranges).inserted else { continue }
-        let report = try replay.run { folder in
-          for file in inputs.files {
-            var lines = try file.lines(keeping: ranges)
-            try folder.write(to: file.name) { try lines.next()?[...] }
-          }
-        }.report.withTotals(of: whole)
+        let report = try report(on: ranges, of: inputs, configuration).withTotals(of: whole)
         if inputs.isLong ? Self.outline(report) == Self.outline(whole) : report == whole {
           return Selection(ranges: ranges, context: context, keptLines: keptLines)
         }
       }
     }
     return everything
+  }
+
+  /// A service that only looks like a client stays behind, unless its writes have changed the report.
+  private func mostWithheld(
+    among choices: [Withheld],
+    from selection: Selection,
+    _ inputs: Inputs,
+    _ whole: Report,
+    _ configuration: ConfigurationSummary?
+  ) throws -> Withheld {
+    guard choices.count > 1 else { return choices[0] }
+    let reproducing: Withheld? = try choices.first { withheld in
+      let report = try report(on: selection.ranges, without: withheld, of: inputs, configuration)
+      return Self.outline(report.withTotals(of: whole)) == Self.outline(whole)
+    }
+    return reproducing ?? choices[0]
+  }
+
+  private func report(
+    on ranges: [[ClosedRange<Int>]],
+    without withheld: Withheld = [:],
+    of inputs: Inputs,
+    _ configuration: ConfigurationSummary?
+  ) throws -> Report {
+    var options = options
+    options.configuration = configuration
+    let names = inputs.files.map(\.name)
+    return try CaseReplay(names: names, standardInput: inputs.standardInput, options: options, runner: runner).run {
+      folder in
+      for file in inputs.files {
+        var lines = try file.lines(keeping: ranges, without: withheld)
+        try folder.write(to: file.name) { try lines.next()?[...] }
+      }
+    }.report
   }
 
   // MARK: - Redacting
@@ -206,7 +245,7 @@ package struct CaseBuilder {
     var names = NameCollector()
     var services = [Set<String>](repeating: [], count: inputs.files.count)
     for (index, file) in inputs.files.enumerated() where !redaction.hidden.isEmpty {
-      var lines = try file.lines(keeping: selection.ranges)
+      var lines = try file.lines(keeping: selection.ranges, without: selection.withheld)
       while let part = try lines.next() {
         for bytes in part.split(separator: 0x0A) {
           let line = String(decoding: bytes, as: UTF8.self)
@@ -227,7 +266,8 @@ package struct CaseBuilder {
     to name: String,
     in folder: inout ScratchFolder
   ) throws {
-    var lines = try file.lines(keeping: selection.ranges.map { $0.map { $0.lowerBound - leadIn...$0.upperBound } })
+    let widened = selection.ranges.map { $0.map { $0.lowerBound - leadIn...$0.upperBound } }
+    var lines = try file.lines(keeping: widened, without: selection.withheld)
     var kept = LineFilter(keeping: selection.ranges[file.input], first: file.firstLine)
     var redactor = LogRedactor(redactor)
     try folder.write(to: name) {
@@ -302,5 +342,13 @@ package struct CaseBuilder {
         return "\(incident.kind) \(incident.status) \(incident.startedAt) \(incident.rootCause.code) \(findings) "
           + "\(incident.impact.writeOutage?.duration ?? -1)"
       }
+  }
+}
+
+extension [ClosedRange<Int>] {
+  fileprivate func subtracting(_ others: [ClosedRange<Int>]) -> [ClosedRange<Int>] {
+    guard !others.isEmpty else { return self }
+    let rest: RangeSet<Int> = RangeSet(map { Range($0) }).subtracting(RangeSet(others.map { Range($0) }))
+    return rest.ranges.map { ClosedRange($0) }
   }
 }

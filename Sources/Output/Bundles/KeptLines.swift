@@ -11,9 +11,11 @@ struct KeptLines: ~Copyable {
   private var isAtEnd = false
 
   /// `ranges` are sorted line numbers; the first line of the log has the number `first`.
-  init(of path: String, keeping ranges: [ClosedRange<Int>], first: Int = 1) throws {
+  init(of path: String, keeping ranges: [ClosedRange<Int>], first: Int = 1, withheld: UsedLines.Withheld? = nil) throws
+  {
     self.path = path
     filter = LineFilter(keeping: ranges, first: first, longestLine: FileContents.longestLine(in: path))
+    filter.withheld = withheld
     do { blocks = try ByteStream(path) } catch { throw Self.failure(path, error) }
   }
 

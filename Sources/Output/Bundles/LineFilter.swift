@@ -1,4 +1,5 @@
 import Platform
+import Reading
 
 /// Keeps selected lines of a log and empties the others, so that line numbers stay the same.
 public struct LineFilter: Sendable {
@@ -13,6 +14,8 @@ public struct LineFilter: Sendable {
   /// Where the unfinished line begins.
   private var lineStart = 0
   private let longestLine: Int
+  /// What stands in the place of an emptied line, and what is hidden in a kept one.
+  var withheld: UsedLines.Withheld?
 
   /// `ranges` are sorted line numbers; the first line of the log has the number `first`.
   public init(keeping ranges: [ClosedRange<Int>], first: Int = 1, longestLine: Int = .max) {
@@ -23,6 +26,7 @@ public struct LineFilter: Sendable {
 
   /// Removes and returns the complete lines; with `isLast`, also an unterminated one.
   public mutating func release(isLast: Bool) -> [UInt8] {
+    if isLast, isInside { hideValues() }
     let end = isLast ? bytes.endIndex : lineStart
     lineStart = 0
     let released = Array(bytes[..<end])
@@ -38,6 +42,7 @@ public struct LineFilter: Sendable {
       let end = feed.map { $0 + 1 } ?? block.endIndex
       if isKept { bytes += block[start..<(feed ?? end)].prefix(longestLine - (bytes.count - lineStart)) }
       if feed != nil {
+        hideValues()
         bytes.append(0x0A)
         lineStart = bytes.count
       }
@@ -46,10 +51,19 @@ public struct LineFilter: Sendable {
     }
   }
 
+  /// In the line that has just been completed.
+  private mutating func hideValues() {
+    guard let values = withheld?.values[first + lines - 1] else { return }
+    var line = Array(bytes[lineStart...])
+    for value in values { value.hide(in: &line) }
+    bytes.replaceSubrange(lineStart..., with: line)
+  }
+
   private mutating func beginLine() {
     let number = first + lines
     lines += 1
     while let range = ranges.first, range.upperBound < number { ranges.removeFirst() }
     isKept = ranges.first?.contains(number) ?? false
+    if !isKept, let substitute = withheld?.times[number] { bytes += substitute.utf8 }
   }
 }

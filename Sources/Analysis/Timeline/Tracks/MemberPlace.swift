@@ -80,10 +80,3 @@ extension IdentifiedLog {
     return ((viewers + typed).compactMap(\.namespace) + requested).distinct.only
   }
 }
-
-extension Framing {
-  /// Whether the lines come from a host's journal or syslog.
-  var isOfHost: Bool {
-    [.journaldShort, .journaldISO, .journaldJSON, .journaldExport, .syslogRFC3164, .syslogRFC5424].contains(self)
-  }
-}

@@ -21,6 +21,8 @@ struct Recognizer: ~Copyable {
   /// Decoded on first use.
   private var heads: [HeadDefinition?]
   var traitFinder: TraitFinder
+  /// Made on first use.
+  var clientWords: ClientWords?
 
   static let maximumLength = Int(LONGEST_LINE)
 
@@ -85,6 +87,8 @@ struct Recognizer: ~Copyable {
       return dispatcher.first(of: group, claiming: line) != Dispatcher.none || timedProxyMessage(line) != nil
     }
     guard !line.bytes[0].isBlank else { return true }
+    // One reference for the whole loop, instead of one for each head.
+    let tables: ParserTables = self.tables
     let candidates: table_list = tables.item(Int(line.bytes[0]), of: tables.lists.candidates)
     for position in 0..<Int(candidates.count) {
       let head: table_head = tables.head(Int(tables.item(position, of: candidates) as Int32))
@@ -168,6 +172,7 @@ struct Recognizer: ~Copyable {
 
   /// Tries the heads of the named component, or of all others; recent ones first.
   private mutating func search(own: Bool, _ line: LineText, _ source: inout line_source, _ named: Int) -> Recognition? {
+    let tables: ParserTables = self.tables
     let latest = [Int(source.heads.0), Int(source.heads.1), Int(source.heads.2), Int(source.heads.3)]
     for head in latest where head >= 0 {
       let component = tables.head(head).component
@@ -296,7 +301,9 @@ struct Recognizer: ~Copyable {
       record: record,
       skipped: line.reading.skipped
     )
-    return event.telling(of: folded)
+    // A write that a parser knows is a probe's, whose rows are nobody's data.
+    guard kind.isClientFailure || kind == .clientSucceeded else { return event.telling(of: folded) }
+    return event.changingTexts { ClientValues.hidden(in: $0, &self) }.telling(of: folded)
   }
 
   /// The time that some messages print although their line has no head.

@@ -19,6 +19,13 @@ extension Classified {
     let open = counted.filter {
       sources[$0].outsider == nil && (tallies[$0].shape != nil || given[sources[$0].name] == .unrelated)
     }
+    // The lines between the blocks of a help request, or those of Compose itself, are no program's.
+    let sourcesOfInputs = Dictionary(grouping: counted) { sources[$0].input }
+    for index in open {
+      let isOwnFile = sourcesOfInputs.count > 1 && sourcesOfInputs[sources[index].input]?.count == 1
+      sources[index].isOfUnknownProgram =
+        sources[index].isNamedByPrefix || isOwnFile || tallies[index].shape?.isClient == true
+    }
     guard !open.isEmpty else { return }
     let stems = Set(counted.filter { tallies[$0].shape == nil && tallies[$0].lines > 0 }.map { sources[$0].stem })
     var lines = [[Event]?](repeating: nil, count: sources.count)

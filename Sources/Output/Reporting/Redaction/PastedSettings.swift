@@ -90,7 +90,8 @@ private struct SettingsBlock {
     if let (mark, left) = quote {
       let end = line.text.first(in: line.whole) { $0 == mark }
       quote = end < line.end || left == 0 ? nil : (mark, left - 1)
-      return [line.whole.lowerBound..<end]
+      // A quote with more behind it may open the next secret, as when the value was cut off.
+      return [end + 1 == line.end ? line.whole.lowerBound..<end : line.whole]
     }
     if let parent, line.column > parent.column, parent.hasValue || SecretRule.namesSecret(parent.name) {
       return line.secrets(in: line.whole, named: parent.name)
