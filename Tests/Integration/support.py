@@ -28,9 +28,9 @@ def numbered(number, nanoseconds):
     return f"{stamp(nanoseconds)[:23].replace('T', ' ').replace('.', ',')} INFO: postmaster pid={number}"
 
 
-def request(url, body=None, headers=None):
+def request(url, body=None, headers=None, method=None):
     data = body if body is None else (body if isinstance(body, str) else json.dumps(body)).encode()
-    asked = urllib.request.Request(url, data, {"Content-Type": "application/json", **(headers or {})})
+    asked = urllib.request.Request(url, data, {"Content-Type": "application/json", **(headers or {})}, method=method)
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}),
                                          urllib.request.HTTPSHandler(context=ssl._create_unverified_context()))
     with opener.open(asked, timeout=120) as answer:

@@ -1,9 +1,10 @@
 """`check` gives an all-clear only if a standby could take over, and judges a standby by what it is meant to do."""
+import json
 import time
 
 from cluster import INSERT, ClusterCase
 from hosts import AS_POSTGRES
-from support import STARTS
+from support import STARTS, request
 
 # The threads of the REST API go on while the loop waits.
 HANGING_PATRONI = """#!/usr/bin/python3
@@ -91,3 +92,32 @@ class StandbyCluster(ClusterCase):
             # It tries every five seconds.
             time.sleep(6)
             self.assertNotRegex(self.check(status=2), STARTS)
+
+
+class PromotedStandbyCluster(StandbyCluster):
+    """The source on db3 is asked, too."""
+
+    asked = (1, 2, 3)
+    test_the_source_is_lost = None
+
+    def plan(self, status):
+        report = json.loads(self.check("--format", "json", status=status))
+        return [step for step in report["plan"] if step["code"] == "restart_member"]
+
+    def test_the_source_has_been_succeeded(self):
+        self.cluster.stop_patroni(3, "source")
+        with self.subTest("before the promotion, the source is simply started"):
+            self.assertEqual([step["risk"] for step in self.plan(status=3)], [None])
+        request("http://192.0.2.1:8008/config", {"standby_cluster": None}, method="PATCH")
+        self.cluster.await_role(1, "primary")
+        self.cluster.await_stream()
+        with self.subTest("its start needs a decision"):
+            (start,) = self.plan(status=3)
+            self.assertIn("db1 of the cluster", start["risk"])
+            self.assertRegex(start["commands"][0], "^# only if both clusters")
+        self.cluster.start_patroni(3, "source")
+        self.cluster.await_role(3, "primary")
+        with self.subTest("two primaries get no all-clear"):
+            clusters = self.verdict(status=2)["clusters"]
+            self.assertEqual(sorted(cluster["status"] for cluster in clusters), ["degraded", "unknown"])
+            self.assertIn("split brain", self.check(status=2))

@@ -20,6 +20,8 @@ public struct AnalysisOptions: Sendable {
   public var hosts: [HostFacts] = []
   /// What the running cluster has answered after its logs were fetched.
   package var answers: [InsideAnswers] = []
+  /// Set for one of several clusters.
+  var rival: Rival?
   /// From a bundle; it counts in place of all configurations in the input.
   public var configuration: ConfigurationSummary?
   /// Why lines are missing that the reader cannot know of, as a clause; it is asked when they have been read.

@@ -71,7 +71,7 @@ struct Pipeline {
       isLast: isLast,
       since: options.cutsSpans ? nil : options.since,
       whyIncomplete: unasked.map { $0.unasked.first ?? "no Patroni was found to ask" } ?? options.whyIncomplete()
-        ?? material.whyIncomplete
+        ?? material.whyIncomplete ?? options.rival?.doubt
     )
     if isLast, !options.correlation.goesOn, let faults = options.configuration?.faults, !faults.isEmpty {
       draft.settings = SettingAnswers(faults, behind: draft.report, isAtWork: log.grounds.end?.isAtWork == true)
@@ -93,6 +93,7 @@ struct Pipeline {
     var draft = judged
     var context = draft.past.advise(after: draft.log)
     context.learn(fromAnswersTo: draft.log)
+    context.rival = options.rival
     if let name = options.clusterName { context.name(cluster: name) }
     context.startAdvice = draft.lines.startAdvice(onlyCauses: false)
     context.causeAdvice = draft.lines.startAdvice(onlyCauses: true)

@@ -95,11 +95,21 @@ public struct ReportMaker: Sendable {
     let groups = material.isOneCluster ? [] : SeparateLogs(material.classified, sources: material.sources).groups
     guard groups.count > 1 else { return cluster(in: material, after: history.pasts(of: [[]])[0], goesOn: goesOn) }
     let pasts = history.pasts(of: groups.map { Set($0.map { material.sources[$0].name }) })
-    var parts = zip(material.split(into: groups), pasts).map { group, past in
+    let split = material.split(into: groups)
+    var parts = zip(split, pasts).map { group, past in
       (
         result: group.renumbered(cluster(in: group.material, after: past, goesOn: goesOn)),
         members: group.material.writers
       )
+    }
+    let end: Instant = parts.compactMap(\.result.report.input.lastAt).max() ?? .undated
+    for case (let index, let rival?) in ClusterKin.rivals(among: parts.map { ClusterKin($0.result, until: end) })
+      .enumerated()
+    {
+      var maker = self
+      maker.options.rival = rival
+      let judged = maker.cluster(in: split[index].material, after: pasts[index], goesOn: goesOn)
+      parts[index].result = split[index].renumbered(judged)
     }
     // A log from outside the chosen time counts only if its cluster has no other, and so is not known to be well.
     let heard = Set(parts.filter { !isOutsideWindow($0.result) }.flatMap(\.members))
@@ -124,7 +134,8 @@ public struct ReportMaker: Sendable {
     let parts = material.split(into: clusters.groups).enumerated().map { index, group in
       var maker = self
       maker.options.answers = [options.answers[index]]
-      maker.options.answers[0].unasked += clusters.doubts
+      maker.options.rival = clusters.rivals[index]
+      maker.options.answers[0].unasked += [maker.options.rival?.doubt].compactMap(\.self) + clusters.doubts
       // The files of a shared host may be those of the other cluster.
       (maker.options.configuration, maker.options.correlation.configured) = (nil, [])
       return group.renumbered(maker.cluster(in: group.material, after: pasts[index], goesOn: goesOn))

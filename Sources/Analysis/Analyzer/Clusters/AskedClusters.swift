@@ -10,6 +10,7 @@ struct AskedClusters {
   let note: String
   /// Clauses that rule out an all-clear for each of them.
   let doubts: [String]
+  let rivals: [Rival?]
   private let names: [String]
 
   private static let attempts: [EventKind] = [.clientWriteSucceeded, .clientWriteFailed, .clientConnectFailed]
@@ -18,6 +19,12 @@ struct AskedClusters {
     let nodes = answers.map(\.nodes)
     let owners = material.sources.map { source in nodes.indices.filter { nodes[$0].contains(source.name) }.only }
     groups = answers.indices.map { cluster in Set(owners.indices.filter { owners[$0] == cluster }) }
+    let beats: [Event] = material.classified.events.filter { $0.kind == .agentHeartbeat }
+    rivals = ClusterKin.rivals(
+      among: zip(answers, groups).map { answers, sources in
+        ClusterKin(answers, lines: beats.filter { sources.contains($0.source.index) })
+      }
+    )
     names = answers.map { $0.cluster ?? "unknown" }
     note =
       owners.contains(nil)

@@ -17,6 +17,7 @@ public struct AdviceContext: Hashable, Sendable {
   var isAsked: Bool { present != nil }
   /// Whether the last table of the members begins with the column of their groups.
   var isCitus = false
+  package var rival: Rival?
   /// What the rules advise against the error that keeps a member from working.
   package var startAdvice: [String: String] = [:]
   /// The same, if that error is no mere symptom.

@@ -40,6 +40,7 @@ extension Advice {
       if harm == .replacesData, !has(.systemIDMismatch) { step.urgency = .soon }
     }
     protectUniqueWrites(from: &step)
+    waitForDecisionOnRival(&step)
     waitForContainers(&step)
     return GuardedStep(step)
   }
@@ -122,6 +123,14 @@ extension Advice {
     let state = state(of: member)
     return member.wal?.needsPermission == true && state.isOldPrimary && !state.hasSignOfLostWrites
       && !past(of: member.name).isAllWALHandedOver
+  }
+
+  /// Whatever gives this cluster a primary again makes a second one, as no lock spans two scopes.
+  private func waitForDecisionOnRival(_ step: inout Step) {
+    guard let rival = context.rival, !rival.isBesidePrimary, step.acts else { return }
+    step.conditions.append(.decision("if both clusters are meant to take writes"))
+    let risk: String = "With a primary here, there would be two: \(rival.clause)."
+    step.risk = [risk, step.risk].sentences
   }
 
   /// A command for the inside of a stopped container waits for its start.

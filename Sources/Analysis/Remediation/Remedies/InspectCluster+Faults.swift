@@ -37,6 +37,17 @@ extension InspectCluster {
     }
   }
 
+  /// Only a person knows whether the other cluster is a successor or a deliberate clone.
+  static func decisionOnRival(in advice: Advice) -> Step? {
+    guard let rival = advice.context.rival else { return nil }
+    let choice: String =
+      rival.isBesidePrimary
+      ? "Unless one is a deliberate clone, send all clients to one of the two primaries, stop the other cluster, and "
+        + "copy its data aside."
+      : "If the other cluster has taken over, leave this one stopped, and rebuild it as a standby cluster."
+    return Step(code: code, urgency: .now, summary: choice, answers: [.dualPrimary])
+  }
+
   /// Trouble that is not shown to be over never stands without a step.
   static func closingLook(after plan: [Remedy], isTroubleOpen: Bool, in advice: Advice) -> Step? {
     if let step = repeatedCheck(after: plan, in: advice) { return step }
@@ -49,7 +60,7 @@ extension InspectCluster {
 
   /// For what no step mends: Patroni may be about to, or the answers were not all there.
   private static func repeatedCheck(after plan: [Remedy], in advice: Advice) -> Step? {
-    guard let present = advice.context.present else { return nil }
+    guard let present = advice.context.present, advice.context.rival == nil else { return nil }
     let mending = plan.filter { $0.code != .salvageDivergedWrites && $0.code != .restoreDCSMember }
     let left = advice.faults.filter { fault in
       if case .halted = fault.kind { return false }

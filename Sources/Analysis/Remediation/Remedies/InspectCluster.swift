@@ -19,6 +19,10 @@ enum InspectCluster: RemedyDefinition {
     """
 
   static func remedies(in advice: Advice) -> [Step] {
+    [decisionOnRival(in: advice)].compactMap(\.self) + looks(in: advice)
+  }
+
+  private static func looks(in advice: Advice) -> [Step] {
     let special = specialLook(in: advice)
     // The answers say what is broken, unless clients fail for a reason that none of them shows.
     if advice.context.isAsked, !advice.faults.isEmpty || !advice.areClientsShutOut {

@@ -16,7 +16,7 @@ struct VerdictWords {
     case .failingClient(let finding): words(but: finding)
     case .lack(let incident), .unseenReturn(let incident): words(lacking: incident)
     case .returning(let incident): words(betweenRoundsOf: incident)
-    case .demoted(let incident): Wording(after: incident, "This standby cluster accepts no writes.")
+    case .demoted(let incident): Wording(after: incident, stateOfStandbyCluster)
     case .noService: grounds.incidents.last.map(withoutService(after:)) ?? withoutService
     case .risk(let risk): words(forRisk: risk)
     case .reservation(let finding): words(but: finding)
@@ -31,6 +31,13 @@ struct VerdictWords {
 
   private var writes: Writes? { end.writes?.current }
   private var leaderTask: String { end.leaderTask.map { " \($0)." } ?? "" }
+
+  private var stateOfStandbyCluster: String {
+    guard case .standby(isReplicating: false, hadWrites: false) = end.kind else {
+      return "This standby cluster accepts no writes."
+    }
+    return "This standby cluster is not shown to receive WAL from its source."
+  }
 
   var count: String {
     let count = (grounds.past?.retired ?? 0) + report.incidents.count

@@ -96,7 +96,7 @@ extension Conditions {
       .replicationStreaming, .replicationConnectFailed, .replicationWALMissing, .replicationSlotChanged,
     ]
     let upstream = log.occurrences.of(kinds, member: term.member).last { line in
-      line.kind == .replicationSlotChanged ? line.reason == .missing : !line.isSaidByUpstream
+      line.kind == .replicationSlotChanged ? line.isStreamRefused : !line.isSaidByUpstream
     }
     return isAtWork(term.member, as: .recovery) && upstream.map { $0.kind == .replicationStreaming } ?? true
   }
