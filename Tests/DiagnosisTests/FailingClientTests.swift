@@ -72,6 +72,13 @@ struct FailingClientTests {
     #expect(times == (1...4).map { "2026-07-01T\(clock.hasSuffix("AM") ? 10 : 13):0\($0):00.000Z" })
   }
 
+  @Test("The step that may restore writes comes before that for a standby which was lost earlier")
+  func proxyComesFirst() throws {
+    var log = ApplicationLog(standbyLostAt: 50).saying(every: 1, in: 1..<150, ApplicationLog.written)
+    log.say("app", every: 1, in: 150..<200, ApplicationLog.refused)
+    #expect(try log.report(until: 200).plan?.prefix(2).map(\.code) == [.restartProxy, .restartMember])
+  }
+
   @Test("One error between two outages does not join them")
   func singleError() throws {
     var log = ApplicationLog().saying(every: 0.5, in: 100..<120, ApplicationLog.refused)

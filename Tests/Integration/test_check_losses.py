@@ -78,6 +78,10 @@ class OtherSettings(Failover):
                 own.write_text(f"{setting} = off\n")
                 self.assert_doubt(f"{setting} is off")
         own.write_text("")
+        with self.subTest("hidden by a stricter value for the asking role"):
+            self.cluster.sql(2, "ALTER ROLE postgres SET synchronous_commit = on")
+            self.assert_doubt("no server could be asked for synchronous_commit")
+        self.cluster.sql(2, "ALTER ROLE postgres RESET synchronous_commit")
         with self.subTest("for a role"):
             self.cluster.sql(2, "ALTER ROLE app SET synchronous_commit = false")
             self.assert_doubt("synchronous_commit is off for a role or database")
