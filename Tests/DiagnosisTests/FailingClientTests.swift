@@ -60,6 +60,28 @@ struct FailingClientTests {
     #expect(outages.allSatisfy { $0.to != nil && $0.duration ?? 0 < 30 })
   }
 
+  @Test(
+    "Two totals that stand still do not end errors without times, but a benchmark's rate does",
+    arguments: [
+      (["Successful: 159", "Successful: 160"], VerdictStatus.unknown),
+      (
+        ["progress: 8.0 s, 10.0 tps, lat 1.6 ms stddev 0.4", "progress: 9.0 s, 10.0 tps, lat 1.5 ms stddev 0.4"],
+        .healthy
+      ),
+    ]
+  )
+  func totalsWithoutTimes(totals: [String], status: VerdictStatus) throws {
+    let round = (["write failed: dial tcp 192.0.2.7:5432: connect: connection refused"] + totals).joined(
+      separator: "\n"
+    )
+    let log = ApplicationLog().saying(
+      every: 1,
+      in: 355..<355.5,
+      Array(repeating: round, count: 6).joined(separator: "\n")
+    )
+    #expect(try log.report().verdict.status == status)
+  }
+
   @Test("A record of two lines has the time of its first one", arguments: ["10:0%:00 AM", "1:0%:00\u{202F}PM"])
   func javaLogging(clock: String) throws {
     let lines = (1...4).flatMap { minute -> [Substring] in

@@ -101,12 +101,18 @@ struct ClientAttempts {
   private static func grownTotals(in lines: [Event], among errors: [Event]) -> [Event] {
     let totals: [Event] = lines.filter { $0.kind == .clientSucceeded && $0.shows(.goodTotal) }
     let pauses = totals.chunked(on: { total in errors.partitioningIndex { $0.arrival > total.arrival } })
+    var known: Set<String?> = []
     return pauses.compactMap { earlierErrors, totals in
-      guard earlierErrors > 0, let last = totals.last, case let words = LineTemplate(of: last).words else { return nil }
-      let hasGrown: Bool = totals.contains {
-        $0.traits[.goodTotal] != last.traits[.goodTotal] && LineTemplate(of: $0).words == words
-      }
-      return hasGrown ? last : nil
+      let new: [Event] = Array(
+        totals.filter { !known.contains($0.traits[.goodTotal]) }.uniqued { $0.traits[.goodTotal] }
+      )
+      known.formUnion(totals.map { $0.traits[.goodTotal] })
+      guard earlierErrors > 0, let last = totals.last else { return nil }
+      // A benchmark prints a rate, and only while it works.
+      if last.shows(.namesPostgres), last.text.contains(" tps") { return totals.count > 1 ? last : nil }
+      // One block of statistics may have two totals in the same words, for writes and for reads.
+      let blocks: Int = last.time == nil ? (new.count + 1) / 2 : Set(new.map(\.time)).count
+      return blocks > 1 ? new.last : nil
     }
   }
 
