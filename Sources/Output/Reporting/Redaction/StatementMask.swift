@@ -302,9 +302,9 @@ struct StatementMask: Mask {
 
   // MARK: - Values outside statements
 
-  /// The next quotation after these is a value that the server has rejected.
+  /// The next quotation after these is a value that the server has rejected; Patroni's `Invalid value` is a setting.
   private static let quotingPhrases: [StaticString] = [
-    "invalid input ", " value \"", "out of range: \"", "literal: \"",
+    "invalid input ", "invalid value \"", ": value \"", ":  value \"", "out of range: \"", "literal: \"",
   ]
 
   /// The value that follows the keyword at `index`; nil if there is none.
@@ -322,7 +322,7 @@ struct StatementMask: Mask {
         + 3..<(text.bytes[(colon + 3)...].lastIndex(of: .quote) ?? rest(of: text, from: colon + 3).upperBound)
     case UInt8(ascii: "F") where text.has("failing row contains (", at: index):
       return inParentheses(text, from: index + 22)
-    case _ where quotingPhrases.contains { text.has($0, at: index) }:
+    case let first where !isUpper(first) && quotingPhrases.contains { text.has($0, at: index) }:
       let open = text.upTo([.quote], from: index, within: 256)
       return text.at(open) == .quote ? open + 1..<text.upTo([.quote], from: open + 1) : nil
     case UInt8(ascii: "a") where text.has("at or near \"", at: index):
