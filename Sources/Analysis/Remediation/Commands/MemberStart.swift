@@ -28,6 +28,10 @@ struct MemberStart {
     case "running" where isUnclear:
       explanation = " Its container runs, but Patroni is silent."
       (commands, sequels) = ([advice.commands.look], [Step.Sequel("if it is still missing", [kill, start])])
+    case nil where isUnclear && member.silence == .unexplained && member.name != advice.context.leader:
+      explanation =
+        " It has only fallen silent\(place.isDocker ? ", so check first" : ""); if it runs, the start changes nothing."
+      if place.isDocker { commands = check + commands }
     case nil where isUnclear && place.isDocker:
       // Docker answers the start of a paused container with the advice to unpause it.
       let warning = Self.mayBeSuperseded(member, in: advice) ? " Never unpause it: that can cause split brain." : ""
@@ -35,8 +39,6 @@ struct MemberStart {
       (commands, sequels) = (
         check + [start], [Step.Sequel("if it is paused, or runs and stays silent", [kill, start])]
       )
-    case nil where isUnclear && member.silence == .unexplained && member.name != advice.context.leader:
-      explanation = " It has only fallen silent; if it runs, the start changes nothing."
     case nil where isUnclear && place.kind == .host:
       explanation = " If its host is frozen, reset it instead of resuming it; if Patroni hangs there, restart that."
     // A container that is off its network and silent may be stopped, or disconnected and frozen.
