@@ -105,6 +105,8 @@ package struct EndState: Sendable {
       let isLostStandby = member.isAgentGone && member.part != .leader
       return finding(isLostStandby ? .atRisk : .openQuestion, agent) {
         "\(agentName) on \(name) has logged nothing since \($0)"
+          + (member.isSynchronous && writes?.basis != .shown
+            ? ", and commits may wait for this synchronous standby" : "")
       }
     }
     guard !member.state.isFine, member.state != .unknown || member.isAgentGone, let server = member.server else {

@@ -61,6 +61,8 @@ package struct MemberEnd: Sendable {
   package var mayBeFrozen = false
   /// Whether a leader's data or disk has a problem, so that nobody should copy from it.
   package var isDamaged = false
+  /// Whether the leader's commits wait for it.
+  package var isSynchronous = false
   package var isNamed = true
   /// Whether its own log is there.
   package var isHeard = false

@@ -28,6 +28,7 @@ extension MemberAtEnd {
     end.isAgentAlive = gone == nil && end.state != .unreachable && conditions.isAgentAlive(member)
     end.mayBeFrozen = gone?.state == .silent && end.condition != .down && !isOffNetwork
     if isLeader, let term { (end.lock, end.isDamaged) = (lock(in: term), isDamaged(in: term)) }
+    end.isSynchronous = !isLeader && tracks.isSynchronous(member, at: log.lastAt)
     end.isNamed = Unnamed.name(member) != nil
     end.isHeard = log.isHeard(member)
     if tracks.agents[member]?.isHeard != true, history?.hasServerLog != true, agent == nil {

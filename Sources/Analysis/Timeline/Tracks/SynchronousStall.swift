@@ -7,7 +7,7 @@ package import Model
 package struct SynchronousStall {
   /// The last line of the standby's agent.
   package let last: Occurrence
-  /// `Updating synchronous privilege temporarily from ['pg2'] to []`
+  /// The leader's `Updating synchronous privilege temporarily from ['pg2'] to []`.
   package let replacement: Occurrence
   /// Nil if the standby never logs again.
   let wokeAt: Instant?
