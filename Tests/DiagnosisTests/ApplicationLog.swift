@@ -20,7 +20,12 @@ struct ApplicationLog {
       "@t [WARNING]  (8) : Server primary/pg2 is DOWN, reason: Layer7 wrong status, code: 503, check duration: 3ms. 1 active and 0 backup servers left. 0 sessions active, 0 requeued, 0 remaining in queue."
     )
     say("pg1", every: 10, in: 0.2..<loss, "@p INFO: no action. I am (pg1), the leader with the lock")
-    say("pg2", every: 10, in: 0.4..<(standbyLostAt ?? loss), "@p INFO: no action. I am (pg2), a secondary, and following a leader (pg1)")
+    say(
+      "pg2",
+      every: 10,
+      in: 0.4..<(standbyLostAt ?? loss),
+      "@p INFO: no action. I am (pg2), a secondary, and following a leader (pg1)"
+    )
     guard failoverAt != nil else { return }
     say(
       "pg2",

@@ -5,7 +5,7 @@ private enum PlanRank: Comparable {
   case lastCopy, secondPrimary, data, pooler, route, lock, disk, server, members, lateRoute
   /// A copy takes long, so it delays only the member that it is of.
   case copies, copiedMembers
-  case lastRoute, lastPooler, decision, rest
+  case lastRoute, lastPooler, services, decision, rest
 }
 
 extension Advice {
@@ -34,6 +34,7 @@ extension Advice {
       case .fixKnownProblem where step.member == nil && step.urgency == .now: .pooler
       // A stopped stack is started in the order of its dependencies.
       case .startPooler: context.isStackStopped ? .lastPooler : .pooler
+      case .startServices: .services
       // HAProxy exits at its start if the name of a server does not resolve, as that of a stopped container.
       case .restartProxy where context.present != nil:
         has(.fenceOldPrimary) && context.proxy.isDocker

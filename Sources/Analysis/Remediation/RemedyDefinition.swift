@@ -72,7 +72,7 @@ let remedyDefinitions: [any RemedyDefinition.Type] = repairs + lessons + [Restor
 let followUpDefinitions: [any RemedyDefinition.Type] = [FreeDiskSpace.self, VacuumDatabases.self] + lessons
 
 private let repairs: [any RemedyDefinition.Type] = [
-  FenceOldPrimary.self, SalvageDivergedWrites.self, StartPooler.self, RestoreDCS.self,
+  FenceOldPrimary.self, SalvageDivergedWrites.self, StartPooler.self, StartServices.self, RestoreDCS.self,
   FreeDiskSpace.self, VacuumDatabases.self, RestartMember.self, RestartProxy.self, DisableStrictMode.self,
   ResumeCluster.self,
   RestartPatroni.self, ReinitMember.self, RewindMember.self, RebuildDataDirectory.self, PromoteManually.self,

@@ -175,6 +175,7 @@ public enum RemedyCode: String, Codable, CaseIterable, Hashable, Sendable {
   case tuneHealthCheck = "tune_health_check"
   case restartProxy = "restart_proxy"
   case startPooler = "start_pooler"
+  case startServices = "start_services"
   case resolveAtRuntime = "resolve_at_runtime"
   case tunePooler = "tune_pooler"
   case enlargePool = "enlarge_pool"

@@ -63,6 +63,7 @@ extension AdviceContext {
       MemberAtEnd($0, in: observations.conditions).lacksWatchdog
     }
     isStackStopped = observations.tracks.isStackStopped
+    isOfCompose = observations.log.sources.contains(where: \.isOfCompose)
     store = StoreOutlook(observations: observations)
     store.isWhollyLost = !store.lostMembers.isEmpty && (isStackStopped || observations.tracks.store.singleMember != nil)
     if let source = observations.conditions.proxySource {

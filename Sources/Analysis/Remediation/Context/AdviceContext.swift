@@ -27,6 +27,7 @@ public struct AdviceContext: Hashable, Sendable {
   var members: [MemberOutlook] = []
   /// Whether all members were stopped together, and none has been started.
   var isStackStopped = false
+  var isOfCompose = false
   /// The last holder of the leader lock.
   var leader: String?
   /// Whether the leader accepts writes at the end of the log, without any contrary sign.
