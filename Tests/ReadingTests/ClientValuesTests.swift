@@ -19,6 +19,7 @@ struct ClientValuesTests {
       #"failed {"name":"[hidden]","tries":3,"card":[hidden]}"#
     ),
     ("saved ann@example.org session=a1b2c3d4 took=3.5ms", "saved [hidden] session=[hidden] took=3.5ms"),
+    ("owner=annlee=ok", "owner=[hidden]=ok"),
     ("{'code': '481516'}", "{'code': '[hidden]'}"),
   ])
   func data(line: String, expected: String) { #expect(hidden(line) == expected) }

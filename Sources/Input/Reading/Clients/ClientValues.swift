@@ -65,7 +65,8 @@ package struct ClientValues {
   /// Without its quotes; empty for an object or a list, whose fields are found by themselves.
   private static func value(in line: Span<UInt8>, at start: Int) -> Range<Int> {
     guard line[start].isOne(of: "\"'") else {
-      return start..<((start..<line.count).first { line[$0].isOne(of: " ,;)}]{[`\"'\\") } ?? line.count)
+      // It ends at the next field, too, so that no byte is searched for each field before it.
+      return start..<((start..<line.count).first { line[$0].isOne(of: "= ,;)}]{[`\"'\\") } ?? line.count)
     }
     var end: Int = start + 1
     while end < line.count, line[end] != line[start] { end += line[end] == .backslash ? 2 : 1 }
