@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from . import claims, printing, retention, stacks, story
+from . import causes, claims, printing, retention, stacks, story
 from .grades import Mistake, Mistakes
 
 CUT_WITHOUT_CLIENT = "cut without the client"
@@ -146,8 +146,13 @@ def cases(folder: Path, observed: dict, all_orders: bool) -> Iterator[tuple[str,
         yield from ((f"{view.name} {moment}", view, truth) for view, truth in shown if not story.ends_unlogged(seen, view.order, view.has_client))
 
 
+def with_dated_incidents(report: dict) -> dict:
+    """An incident without a time cannot be compared with what the observer saw when."""
+    return report | {"incidents": [incident for incident in report["incidents"] if incident["started_at"]]}
+
+
 def judge(failscope: str, view: View, observed: dict) -> Mistakes:
-    report, stack = view.logs.ask(failscope, "analyze"), observed.get("stack", {})
+    report, stack = with_dated_incidents(view.logs.ask(failscope, "analyze")), observed.get("stack", {})
     observed = retention.applied(observed, view.lost, view.is_timed)
     has_patroni = bool(view.logs.files) or not has_patroni_files(stack)
     checks = {"clocks": claims.false_clocks(report)}
@@ -170,6 +175,8 @@ def judge(failscope: str, view: View, observed: dict) -> Mistakes:
                    "verdict": claims.wrong_verdict(report, observed, logged)}
     if view.kind == "indirect":
         checks |= indirect_checks(report, view, observed)
+    if view.kind in ("whole", "indirect") and "options" in stack:
+        checks["cause"] = causes.wrong_causes(report, observed)
     # Older recordings lack what these checks need.
     if view.kind in ("whole", "indirect") and "client_tail" in observed:
         screen = view.logs.run(failscope, "analyze")
