@@ -32,6 +32,12 @@ public struct Source: Hashable, Sendable {
   public var units: Set<String> = []
   /// Whether its prefix is that of `podman-compose logs`, as in `[pg1] |`.
   package var isOfPodman = false
+  /// Whether its last lines stand under a heading or a prompt, or before a fence or an ellipsis, as in a post.
+  package var isBlock = false
+  /// Whether its lines go on after a fence or an ellipsis, so that some were left out in between.
+  package var isInPieces = false
+  /// Whether its lines stand under a prompt with `grep`.
+  package var isSearched = false
   /// Where each of the files that were read begins, in their order; empty if there was only one.
   package var files: [FileStart] = []
 

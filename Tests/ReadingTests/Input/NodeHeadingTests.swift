@@ -11,6 +11,7 @@ import Testing
     ("### pg-2", "pg-2"),
     ("Finished on haproxy:", "haproxy"),
     ("Here are the PgBouncer logs:", "pgbouncer"),
+    ("**app**", "app"),
     ("pg1/patroni.log", "pg1"),
     (#"C:\logs\pg2.log (49 hits)"#, "pg2"),
     ("**Logs of node pg3 (old leader)**", "pg3"),

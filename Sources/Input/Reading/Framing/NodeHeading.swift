@@ -10,7 +10,24 @@ enum NodeHeading {
     let text = bytes.text(line)
     // Markdown's fences, journalctl's marks and the heads of Python's tracebacks look like headings, but end nothing.
     guard !["```", "~~~", "-- ", "Process ", "Exception in thread "].contains(where: text.hasPrefix) else { return nil }
-    return file(text) ?? answer(text) ?? prompt(text) ?? decorated(text)
+    return file(text) ?? answer(text) ?? prompt(text).flatMap(command) ?? decorated(text)
+  }
+
+  /// Whether a line is a prompt whose command keeps only the lines that match a pattern.
+  static func isSearch(_ bytes: Span<UInt8>, _ line: Range<Int>) -> Bool {
+    guard 2...400 ~= line.count, mayBegin(bytes, line), let typed = prompt(bytes.text(line))?.typed else {
+      return false
+    }
+    return typed.split(separator: "|").contains { stage in
+      let words: [Substring] = stage.split(separator: " ").filter { $0 != "sudo" }
+      return searchPrograms.contains(String(words.first ?? "")) && !words.contains(where: invertsMatch)
+    }
+  }
+
+  private static let searchPrograms: Set<String> = words("grep egrep zgrep rg")
+
+  private static func invertsMatch(_ word: Substring) -> Bool {
+    word == "--invert-match" || word.hasPrefix("-") && !word.hasPrefix("--") && word.contains("v")
   }
 
   /// A quick test of the first and last bytes, which no record passes.
@@ -49,10 +66,10 @@ enum NodeHeading {
     "old new former current leader primary master replica standby secondary slave follower"
   )
   private static let times = words("during after before restart crash then later")
-  private static let neighbours = words("haproxy pgbouncer etcd monitor")
+  private static let neighbours = words("haproxy pgbouncer etcd monitor app application client")
   private static let programs = [
     "patroni": "patroni", "patroni.log": "patroni", "postgres": "postgresql", "postgresql": "postgresql",
-    "postgresql.log": "postgresql", "postgres.log": "postgresql", "pg": "postgresql",
+    "postgresql.log": "postgresql", "postgres.log": "postgresql", "pg": "postgresql", "pg_log": "postgresql",
   ]
 
   /// A line with heading markup, or with a colon at its end.
@@ -99,7 +116,9 @@ enum NodeHeading {
     if core.count == 1, neighbours.contains(core[0]), !lower.contains(where: times.contains) {
       return SourceName(name: core[0])
     }
-    if let name = telling.first, telling.count == 1, names.count <= 3, isHost(name) {
+    // In a sentence, a word like `pg_wal` or `max_connections` is a folder or a setting.
+    let isIdentifier = telling.allSatisfy { $0.contains("_") && !$0.contains(where: \.isNumber) }
+    if let name = telling.first, telling.count == 1, names.count <= (isIdentifier ? 1 : 3), isHost(name) {
       return SourceName(name: name, program: program)
     }
     guard names.isEmpty else { return nil }
@@ -125,8 +144,8 @@ enum NodeHeading {
   }
 
   /// `postgres@pg1:~$ tail …`, `[root@pg1 ~]# journalctl …`, `$ docker logs pg1`, `# kubectl logs pg-0 -c postgres`.
-  private static func prompt(_ text: String) -> SourceName? {
-    if text.hasPrefix("$ ") || text.hasPrefix("# ") { return command(text.dropFirst(2), host: nil) }
+  private static func prompt(_ text: String) -> (typed: Substring, host: String?)? {
+    if text.hasPrefix("$ ") || text.hasPrefix("# ") { return (text.dropFirst(2), nil) }
     guard let at = text.firstIndex(of: "@"), !text[..<at].contains(" ") else { return nil }
     let tail = text[at...].dropFirst()
     let host = tail.prefix { $0.isLetter || $0.isNumber || "-._".contains($0) }
@@ -139,7 +158,7 @@ enum NodeHeading {
       guard rest.popFirst() == "]" else { return nil }
     }
     guard let sign = rest.popFirst(), "$#%".contains(sign), isHost(String(host)) else { return nil }
-    return command(rest, host: String(host))
+    return (rest, String(host))
   }
 
   private static func command(_ typed: Substring, host: String?) -> SourceName? {

@@ -15,6 +15,7 @@ struct LineRouter: Sendable {
   /// The origin that a heading has named; `heading` waits for a record to confirm it.
   private var section: LineOrigin?
   private var heading: SourceName?
+  private var blocks = PastedBlocks()
   /// Whether the input is PostgreSQL's csvlog, where all that looks like a prefix or a heading is quoted text.
   private var isTable = false
   /// Whether it is PostgreSQL's jsonlog, whose objects no collector has wrapped.
@@ -89,6 +90,7 @@ struct LineRouter: Sendable {
     _ table: inout SourceTable
   ) -> Int {
     let (origin, number) = (section ?? inputOrigin(.plain, &table), number + 1)
+    if lines.contains(where: { $0.start < $0.end }) { blocks.addRecord(of: origin.source, to: &table) }
     return writer.append(lines) { ranges, records in
       plain_lines(
         Int32(origin.source.index),
@@ -160,6 +162,7 @@ struct LineRouter: Sendable {
     if found.framing == .compose || found.framing == .composeTimestamps { heading = nil }
     table.setViewer(heading?.viewer, of: origin.source)
     enterSection(&table)
+    blocks.addRecord(of: origin.source, to: &table)
     last = origin
     if !line.isCopy { cache.remember(found, origin, bytes, line.text) }
     writer.append(bytes, found, origin, line)
@@ -197,8 +200,17 @@ struct LineRouter: Sendable {
     // Compose's own lines may have been pasted with the others.
     let isCompose = framer.current == .compose || framer.current == .composeTimestamps
     let payload = isCompose ? bytes.skippingBlanks(in: line.text) : LineShape.unindented(bytes, line.text)
+    if PastedBlocks.isEnd(bytes, payload) {
+      blocks.endBlock(in: &table)
+      // The first line of each source in the next block has to pass here.
+      cache = FramingCache()
+    } else if NodeHeading.isSearch(bytes, line.text) {
+      blocks.beginSearch()
+      cache = FramingCache()
+    }
     if LineShape.beginsWithDate(bytes, payload) {
       enterSection(&table)
+      blocks.addRecord(of: (section ?? inputOrigin(.plain, &table)).source, to: &table)
     } else if let next = NodeHeading.read(bytes, line.text) {
       heading = next
       return writer.append(bytes, FramedLine(framing: .plain, payload: line.text), inputOrigin(.plain, &table), line)
@@ -224,6 +236,7 @@ struct LineRouter: Sendable {
     section = entered.name.isEmpty ? nil : table.section(entered.name, of: input)
     section?.program = table.program(entered.program)
     table.setViewer(entered.viewer, of: section?.source)
+    if let section { table.noteBlock(of: section.source) }
   }
 
   private mutating func origin(_ bytes: Span<UInt8>, _ found: FramedLine, _ table: inout SourceTable) -> LineOrigin {

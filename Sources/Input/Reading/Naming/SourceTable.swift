@@ -64,6 +64,12 @@ public struct SourceTable: Sendable {
     if let viewer, let source { sources[source.index].viewer = viewer }
   }
 
+  mutating func noteBlock(of source: SourceID) { sources[source.index].isBlock = true }
+
+  mutating func notePieces(of source: SourceID) { sources[source.index].isInPieces = true }
+
+  mutating func noteSearch(of source: SourceID) { sources[source.index].isSearched = true }
+
   mutating func noteUnit(of origin: LineOrigin) {
     if let unit = units[origin.program] { sources[origin.source.index].units.insert(unit) }
   }
