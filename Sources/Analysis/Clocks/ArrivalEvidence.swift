@@ -44,15 +44,16 @@ struct ArrivalEvidence {
         sources.sorted { (-marksOfSource[$0].count, $0) < (-marksOfSource[$1].count, $1) }.prefix(Self.sourceLimit)
       )
       let isFromCompose = !hasCollector[input] && sources.contains { table.sources[$0].framing == .compose }
-      let mayBeSaved = isFromCompose && !arriveAsWritten(sources.map { marksOfSource[$0] })
       var agreement = Agreement()
       var isShuffled = false
       for (position, first) in sources.enumerated() {
         for second in sources[(position + 1)...] where busiest.contains(first) || busiest.contains(second) {
           let found = compare(marksOfSource[first], marksOfSource[second])
-          // A few pieces of saved logs can confirm two clocks, but not correct one.
+          // A few pieces of saved logs, or of the backlog of `logs -f`, can confirm two clocks, but not correct one.
           let areClocksConfirmed = found.allSatisfy { $0.lower <= 0 && 0 <= $0.upper }
-          if mayBeSaved, !areClocksConfirmed, !Self.takeTurns(marksOfSource[first], marksOfSource[second]) { continue }
+          if isFromCompose, !areClocksConfirmed, !Self.takeTurns(marksOfSource[first], marksOfSource[second]) {
+            continue
+          }
           let foundModes = OffsetMode.modes(of: found, atMost: 2)
           intervals[OffsetEvidence.Pair(first: first, second: second)] = found
           modes[OffsetEvidence.Pair(first: first, second: second)] = foundModes.first
@@ -64,16 +65,6 @@ struct ArrivalEvidence {
       }
       let isConvincing = isShuffled ? false : agreement.isConvincing(percent: isFromCompose ? 90 : 70)
       isOrdered.append(sources.count < 2 || isConvincing ?? !runsBack(range) { $0.ownTime ?? $0.outerTime })
-    }
-  }
-
-  /// Whether two of the busiest sources alternate in the order of their clocks, which pieces of saved logs do not.
-  private func arriveAsWritten(_ marks: [[Int]]) -> Bool {
-    let busiest = marks.max(count: 3) { $0.count < $1.count }
-    return busiest.combinations(ofCount: 2).contains { pair in
-      guard Self.takeTurns(pair[0], pair[1]) else { return false }
-      let found = compare(pair[0], pair[1])
-      return found.count { $0.lower <= 0 && 0 <= $0.upper } * 10 > found.count * 9
     }
   }
 

@@ -4,10 +4,12 @@ extension TimeResolver {
   /// Assumes UTC for the most complete group of times, so that the others can be compared with it.
   mutating func assumeOne() {
     let open = groups.indices.filter { groups[$0].origin == nil }
-    let first = open.min { left, right in
-      (groups[left].missing.rawValue, -groups[left].marks.count, left)
-        < (groups[right].missing.rawValue, -groups[right].marks.count, right)
+    // Servers run in UTC more often than the machines of their clients do.
+    func rank(_ index: Int) -> (Int, Int, Int, Int) {
+      let isOutsider = table.sources[groups[index].source].outsider != nil
+      return (Int(groups[index].missing.rawValue), isOutsider ? 1 : 0, -groups[index].marks.count, index)
     }
+    let first = open.min { rank($0) < rank($1) }
     guard let index = first else { return }
     isAnchorAssumed = true
     settle(index, offsets: [0], origin: .assumed, startingPoint: anchor(of: groups[index]))

@@ -13,6 +13,7 @@ extension TimeResolver {
     var company = 0
     /// The difference between the ends.
     var endDistance: Int64
+    var beginsWithOthers = false
   }
 
   /// Places the remaining groups so that they cover the same time as the other logs.
@@ -109,6 +110,9 @@ extension TimeResolver {
     // Logs from different hours lie within each other in many zones, which shows none of them.
     let other = placings.max { $0.fit < $1.fit } ?? best
     if other.fit > best.fit + 0.3, isTold(other) { best = other }
+    // A client that was started with the cluster may go on for long after the last line of quiet members.
+    let isClient = table.sources[group.source].outsider != nil
+    if isClient, best.fit == 0, let together = placings.first(where: \.beginsWithOthers) { best = together }
     let meeting = placings.filter(meetsPromotion(group))
     let met = meeting.first { $0.offset == best.offset } ?? meeting.min { abs($0.offset) < abs($1.offset) }
     let isMet =
@@ -173,7 +177,8 @@ extension TimeResolver {
         start: start,
         fit: Self.fit(of: covered, over: span),
         company: others.partitioningIndex { $0 > covered.upper } - others.partitioningIndex { $0 >= covered.lower },
-        endDistance: abs(covered.upper - span.upper)
+        endDistance: abs(covered.upper - span.upper),
+        beginsWithOthers: abs(covered.lower - span.lower) <= 60_000
       )
     }
     let best = placings.max { ($0.fit, $0.company, -$0.endDistance) < ($1.fit, $1.company, -$1.endDistance) }
