@@ -185,7 +185,7 @@ troubles:
     signs: ['Failed to initialize server(s) addr | no method found to resolve address']
     breaks: route
     says: HAProxy found no address for a server and does not start.
-    advice: Try `getent hosts HOST` for the names on the `server` lines. To start while one is missing, add a `resolvers` section and `default-server init-addr last,libc,none resolvers NAME`.
+    advice: When `getent hosts HOST` finds the names on the `server` lines, start HAProxy again. To start while one is missing, add a `resolvers` section and `default-server init-addr last,libc,none resolvers NAME`.
     example: '[ALERT]    (1) : Failed to initialize server(s) addr.'
   - id: resolvers_missing
     signs: ['unable to find required resolvers']
