@@ -13,6 +13,8 @@ struct SavedLog: Sendable, CustomTestStringConvertible {
   static let samples: [String] = folders(in: "samples")
   static let recordings: [String] = folders(in: "Tests/Chaos")
 
+  static let packedRecordings: [String] = folders(in: "Tests/Chaos/varied").filter { $0.hasSuffix(".tar.xz") }
+
   private static func folders(in parent: String) -> [String] {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: Repository.root.path + "/" + parent)) ?? []
     return names.sorted().filter { !$0.hasSuffix(".md") && $0 != "varied" }.map { "\(parent)/\($0)" }
@@ -60,6 +62,20 @@ extension SavedLog {
       else { continue }
       let text = try runTool(["gzip", "--decompress", "--force", "--stdout", path]).output
       files[name.replacing(/\.gz$/, with: "")] = Self.lines(of: text)
+    }
+  }
+
+  /// All logs of a recording, also those that the members and the client wrote into files.
+  init(recording: String) throws {
+    guard Self.packedRecordings.contains(recording) else {
+      try self.init(folder: recording)
+      return
+    }
+    let archive = Repository.root.path + "/" + recording
+    self.init(testDescription: recording, files: [:])
+    for name in try runTool(["tar", "--list", "--file", archive]).output.split(separator: "\n").map(String.init)
+    where name == "compose.log" || name.hasPrefix("files/") {
+      files[name] = Self.lines(of: try runTool(["tar", "--extract", "--to-stdout", "--file", archive, name]).output)
     }
   }
 

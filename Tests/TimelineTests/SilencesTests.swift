@@ -11,9 +11,9 @@ struct SilencesTests {
     #expect(try Observations(both).silences.silence(of: "pg2") == nil)
   }
 
-  @Test func aStandbyThatNobodyMissesIsUnexplained() throws {
+  @Test func aStandbyThatNobodyMissesIsOutlasted() throws {
     let silence = try Observations(both + Lines.rounds(40...150, leader: "pg1")).silences.silence(of: "pg2")
-    #expect(silence?.meaning == .unexplained && silence?.last.at.second == 30)
+    #expect(silence?.meaning == .outlasted && silence?.last.at.second == 30)
   }
 
   @Test func aLeaderWhoseStreamBrokeIsWitnessedAsLost() throws {

@@ -121,7 +121,13 @@ struct DiagnosisStages: ReadsObservations {
         (grounds.pastQuestions, grounds.failingClient) = (reservations.past, reservations.failingClient)
       }
     }
-    grounds.risks = risks.filter { $0.isIncident && $0.end == nil && present?.isOver($0) == nil }.map(\.reservation)
+    let open = risks.filter { $0.isIncident && $0.end == nil && present?.isOver($0) == nil }
+    let unwatched = tracks.store.lostMembers.filter { !tracks.coverage.isComplete(after: $0.by) }.map(\.name)
+    grounds.unwatchedStoreMembers = present == nil ? unwatched : []
+    grounds.risks = open.filter {
+      $0.risk.code != .dcsMember || !grounds.unwatchedStoreMembers.contains($0.risk.subject)
+    }
+    .map(\.reservation)
     grounds.calm = observations.calm
     grounds.refusal = observations.refusedHandover
     grounds.foreignServices = log.foreignServices

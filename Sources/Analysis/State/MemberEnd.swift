@@ -66,8 +66,12 @@ package struct MemberEnd: Sendable {
   package var isNamed = true
   /// Whether its own log is there.
   package var isHeard = false
-  /// When `pg_isready` last found its server running, if that is all that is heard of its Patroni.
-  package var probedAt: Instant?
+  /// Whether its own lines are there, and none after them can be missing.
+  package var isCovered = false
+  /// When it last logged or was listed; nil if only other programs name it.
+  package var lastHeardAt: Instant?
+  /// Whether that is so recent that its next line is not overdue when the log ends.
+  package var isHeardAtEnd = false
   /// Whether a rewind or a reinit has begun since its last trouble.
   package var isInRepair = false
 
@@ -103,6 +107,12 @@ package struct MemberEnd: Sendable {
     case .standby: replication?.value == .streaming && isReplicationShown ? .streaming : .running
     case .running, nil: .unknown
     }
+  }
+
+  /// Whether a line, or a silence of its complete log, shows that it does not work.
+  var isShownOut: Bool {
+    if isAgentGone || isInRepair || start != nil { return true }
+    return [.down, .unresponsive, .starting, .stopping].contains(server?.value)
   }
 
   /// Whether it is the leader, and no line shows that it has ceased to work as that.

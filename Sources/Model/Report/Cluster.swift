@@ -129,6 +129,8 @@ public enum MissingPart: String, CaseIterable, Codable, Hashable, Sendable {
   case beginning, end
   /// Heartbeats or successes, which a filter or a setting has left out.
   case routine
+  /// All of it, because the program in a container logs into a file.
+  case file
 }
 
 /// A time without lines in a log that should have some.

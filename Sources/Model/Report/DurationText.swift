@@ -22,3 +22,20 @@ private func wholeUnits(seconds: Int) -> String {
   let hours = (minutes + 30) / 60
   return "\(hours / 24) d \((hours % 24).digits(2)) h"
 }
+
+/// A duration without a zero after the point: `11 s`, `36.3 s`, `2 min 05 s`.
+package func briefDurationText(_ seconds: Double) -> String {
+  let text: String = durationText((seconds * 10).rounded() / 10)
+  return text.hasSuffix(".0 s") ? text.dropLast(4) + " s" : text
+}
+
+/// A duration that is known only by its bounds: `1.5 to 11 s`, `up to 11 s` or `at least 1.5 s`.
+///
+/// Nil if neither bound says anything.
+package func boundsText(_ least: Double, _ most: Double?) -> String? {
+  let hasLowerBound: Bool = least >= 0.05
+  guard let most else { return hasLowerBound ? "at least \(briefDurationText(least))" : nil }
+  guard hasLowerBound else { return "up to \(briefDurationText(most))" }
+  let sharesUnit: Bool = most < 59.95
+  return "\(briefDurationText(least).dropLast(sharesUnit ? 2 : 0)) to \(briefDurationText(most))"
+}

@@ -50,6 +50,20 @@ public struct Impact: Codable, Hashable, Sendable {
     writeOutage.map { _ in (writeOutages.reduce(0) { $0 + $1.countedSeconds } * 1000).rounded() / 1000 }
   }
 
+  /// The most that all outages can have lasted; nil unless each has an upper bound.
+  package var mostSecondsWithoutWrites: Double? {
+    let bounds = writeOutages.compactMap { $0.isLowerBound ? $0.statedMaximum : $0.duration }
+    return bounds.count == writeOutages.count ? bounds.reduce(0, +) : nil
+  }
+
+  /// The time without writes in words: `36.3 s`, `1.5 to 11 s` or `at least 1.5 s`; nil if nothing is known of it.
+  package var lengthWithoutWrites: String? {
+    guard let least = secondsWithoutWrites else { return nil }
+    if writeOutages.contains(where: \.isLowerBound) { return boundsText(least, mostSecondsWithoutWrites) }
+    guard otherWriteOutages.isEmpty else { return durationText(least) }
+    return least >= 0.05 ? briefDurationText(least) : nil
+  }
+
   /// Whether the log proves lost writes or two primaries.
   public var isDataHarmed: Bool { lostWrites.verdict == .confirmed || dualPrimary == .proven }
 
@@ -100,7 +114,7 @@ public struct ImpactWindow: Codable, Hashable, Sendable {
   public var isOpenAtStart: Bool { maximum == nil && minimum == duration && duration.map { $0 > 0 } ?? false }
 
   /// Whether `from` is only the last sign of life, and the outage may have started seconds later.
-  public var isStartVague: Bool { maximum == nil && (duration ?? 0) - (minimum ?? .infinity) > 1.5 }
+  public var isStartVague: Bool { (maximum == nil || isInferred) && (duration ?? 0) - (minimum ?? .infinity) > 1.5 }
 
   /// The same for an outage that may have no end, and is then measured up to the end of the log.
   public func isStartVague(inLogUpTo end: Instant?) -> Bool {
@@ -115,13 +129,22 @@ public struct ImpactWindow: Codable, Hashable, Sendable {
   }
 
   /// Whether a gap in all logs hides the end, so that `to` is only the last sign of the outage.
-  public var isEndVague: Bool { (maximum ?? 0) - (duration ?? .infinity) >= 60 }
+  public var isEndVague: Bool { !isInferred && (maximum ?? 0) - (duration ?? .infinity) >= 60 }
 
   /// Whether clients may have been without service for longer than `statedDuration`.
-  public var isLowerBound: Bool { maximum == nil || isEndVague }
+  public var isLowerBound: Bool { maximum == nil || isEndVague || isInferred }
 
-  /// The length that reports print: the proven minimum if the start is uncertain.
-  public var statedDuration: Double? { isStartVague ? minimum : duration }
+  /// Whether no client shows its edges, and its bounds differ by more than times in whole seconds explain.
+  private var isInferred: Bool {
+    guard observedBy != .client, let minimum, let maximum else { return false }
+    return maximum - minimum > 2.001
+  }
+
+  /// The length that reports print: the proven minimum, unless both edges are known.
+  public var statedDuration: Double? { duration.map { isLowerBound ? minimum ?? $0 : $0 } }
+
+  /// The upper bound that reports print beside the lower one.
+  package var statedMaximum: Double? { isInferred ? maximum : nil }
 
   /// The same, or how long it has lasted so far.
   public var countedSeconds: Double { statedDuration ?? minimum ?? 0 }

@@ -83,6 +83,9 @@ extension LossSigns {
   private var agentOnMember: String { "\(facts.tracks.agentName) on \(member)" }
   private var host: Episode? { facts.episode(.hostEvent, of: member, in: facts.onset) }
 
+  /// Patroni may have stopped the server itself, in lines that are missing.
+  private var mayLackOrders: Bool { facts.tracks.coverage.mayLackOrders(ofAgentOf: member) }
+
   private var hasServerLog: Bool { facts.tracks.servers[member]?.hasServerLog == true }
 
   /// A write that the server confirmed when its silent agent was long overdue.
@@ -121,7 +124,7 @@ extension LossSigns {
     }
     // Without the agent's log, the request may still have come from it.
     let hasAgentLines = facts.tracks.agents[member]?.isHeard == true
-    cause.support(hasAgentLines ? 0.55 : 0.4, by: [loss.unorderedShutdown]) {
+    cause.support(hasAgentLines ? 0.55 : 0.4, by: mayLackOrders ? [] : [loss.unorderedShutdown]) {
       loss.unorderedShutdown?.mode == .immediate
         ? "PostgreSQL on \(member) was told to stop at once (immediate shutdown)."
         : "PostgreSQL on \(member) was shut down."
@@ -214,7 +217,7 @@ extension LossSigns {
 
   private var postmasterCrash: Hypothesis {
     var cause = Hypothesis(.postmasterCrash, member: member, component: "postgresql")
-    let isAgentThere = loss.wasAgentAtWork && loss.isAlive || loss.agentOutlivedServer
+    let isAgentThere = !mayLackOrders && (loss.wasAgentAtWork && loss.isAlive || loss.agentOutlivedServer)
     cause.support(hasServerLog ? 0.7 : 0.5, by: isAgentThere ? [loss.serverFoundDown] : []) {
       "\(agentOnMember) found PostgreSQL stopped, but had not stopped it."
     }
@@ -332,7 +335,7 @@ extension LossSigns {
     cause.support(0.6, by: loss.agentExit == nil ? [loss.agentStopping] : []) {
       "\(agentOnMember) was shut down cleanly."
     }
-    cause.support(0.3, by: [loss.unorderedShutdown]) {
+    cause.support(0.3, by: mayLackOrders ? [] : [loss.unorderedShutdown]) {
       "PostgreSQL received a shutdown request, as it does when \(facts.tracks.agentName) is stopped."
     }
     // A server that was stopped by itself would have been started again, and Patroni logs nothing about its own end.
@@ -358,6 +361,7 @@ extension LossSigns {
       "PostgreSQL on \(member) was running but did not answer \(facts.tracks.agentName)."
     }
     let hasStopped = loss.anyShutdown != nil || loss.serverFoundDown != nil || loss.killedBackend != nil
+    cause.refute(0.7, if: mayLackOrders) { "The lines about a stop of PostgreSQL may be missing." }
     cause.refute(0.7, if: hasStopped) { "The log shows that PostgreSQL stopped." }
     return cause
   }

@@ -11,7 +11,7 @@ struct CoverageReader: ReadsObservations {
   let incidents: [Incident]
   let access: LogAccess
 
-  var missingLogs: [Coverage] { missingMembers + missingHalves + missingStoreAndClients }
+  var missingLogs: [Coverage] { missingMembers + logsInFiles + missingHalves + missingStoreAndClients }
 
   // MARK: - What is there
 
@@ -74,7 +74,7 @@ struct CoverageReader: ReadsObservations {
         times.prefix(1).map { "what \(member) did before \($0.timeOfDay)" }
       case .end: times.suffix(1).map { "what \(member) did after \($0.timeOfDay)" }
       case .routine: ["whether \(member) was running between its lines"]
-      case nil: gaps.compactMap { question($0, about: member) }
+      case .file, nil: gaps.compactMap { question($0, about: member) }
       }
     guard !open.isEmpty else { return nil }
     let gain: String = "More of \(member)'s log would show \(open.prefix(3).joined(separator: "; "))"
@@ -102,11 +102,27 @@ struct CoverageReader: ReadsObservations {
     }
   }
 
+  /// The logs that the members write into files, which no command of Compose prints.
+  private var logsInFiles: [Coverage] {
+    let inFiles = tracks.coverage.inFiles
+    let command = "failscope --compose" + (log.origin.composeOptions.isEmpty ? "" : " --" + log.origin.composeOptions)
+    func missing(_ member: String, _ component: String, _ program: String) -> Coverage {
+      let gain = "\(program) on \(member) logs into a file, which `\(command)` reads."
+      var missing = Coverage(member: member, component: component, wouldChange: gain)
+      (missing.lacks, missing.command) = (.file, command)
+      return missing
+    }
+    return inFiles.agents.map { missing($0, tracks.manager.component, tracks.agentName) }
+      + inFiles.servers.map { missing($0, "postgresql", "PostgreSQL") }
+  }
+
   /// Members for which only Patroni's or only PostgreSQL's log is present.
   private var missingHalves: [Coverage] {
     let isManaged = tracks.agents.values.contains(where: \.isHeard)
     return observations.log.directory.members.filter { observations.log.directory.source(of: $0) != nil }.compactMap {
       member in
+      let inFiles = tracks.coverage.inFiles
+      guard !inFiles.agents.contains(member), !inFiles.servers.contains(member) else { return nil }
       let hasServerLog = tracks.servers[member]?.hasServerLog ?? false
       let hasAgentLog = tracks.agents[member]?.isHeard == true
       if hasAgentLog, !hasServerLog {

@@ -63,9 +63,11 @@ extension ReservationFinder {
   ///
   /// An upstream does not say whether they come from a standby or from a backup.
   var refusedReplication: Finding? {
-    let end = Window(from: log.lastAt - Horizon.recent, to: nil)
+    // A standby that streams now may have been the one that was refused.
+    let lastStream = tracks.replication.values.compactMap(\.streams.last?.from).max()
+    let end = Window(from: max(log.lastAt - Horizon.recent, lastStream ?? log.firstAt), to: nil)
     guard let refusals = tracks.episode(.refusedReplication, in: end), tracks.isOpen(refusals),
-      refusals.outside(tracks.waitsForSlots(in: end))?.seconds ?? 0 >= Horizon.trouble,
+      refusals.seconds >= Horizon.trouble,
       !self.end.members.contains(where: { $0.replication?.value == .broken })
     else { return nil }
     return
@@ -99,9 +101,9 @@ extension ReservationFinder {
     )
   }
 
-  /// The last time of half a minute or more in which a primary in strict mode confirmed no commit.
+  /// The last time of half a minute or more in which Patroni's `No standbys available!` shows that commits waited.
   var pastStall: Finding? {
-    let stalls = tracks.synchrony.values.flatMap(\.spans).filter { span in
+    let stalls = tracks.synchrony.values.flatMap(\.provenSpans).filter { span in
       // A new cluster waits for its first standby.
       span.state == .waiting && span.window.seconds ?? 0 >= Horizon.trouble
         && observations.tracks.first(.founding, in: Window(from: span.from - ServerTime.start, to: span.from)) == nil
@@ -114,21 +116,10 @@ extension ReservationFinder {
     )
   }
 
-  /// The last time at which three sessions in two minutes gave up their wait; a single one may have its own reason.
-  var givenUpWaits: Finding? {
-    tracks.episode(.abandonedCommit)?.burst(of: 3, within: Horizon.recent).flatMap {
-      finding(
-        .openQuestion,
-        by: $0.last,
-        "sessions kept giving up their wait for a synchronous standby until \($0.last.at.timeOfDay)"
-      )
-    }
-  }
-
   /// In synchronous mode, Patroni promotes only a synchronous standby; naming another one takes it a few seconds.
   var lostSynchrony: Finding? {
     guard let leader, let term = tracks.leadership.terms.last,
-      let span = tracks.synchrony[leader]?.spans.last,
+      let span = tracks.synchrony[leader]?.changes.last,
       span.state == .dropped, let drop = span.latest, drop.at >= term.from
     else { return nil }
     let time = drop.at.timeOfDay

@@ -43,23 +43,19 @@ struct ReservationFinder: ReadsObservations {
     guard end.isAtWork else { return (incidents.isEmpty ? listed : []) + [undatedFailover].compactMap(\.self) }
     let present = [
       namesakes, finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,
-      finding(.partialView, by: tracks.lock.spans.last?.latest, conditions.disagreement),
+      finding(.partialView, by: tracks.lock.changes.last?.latest, conditions.disagreement),
       unmanagedLeader, weakDCS, lostSynchrony,
       finding(.atRisk, by: tracks.proxies.stranded, conditions.strandedProxy),
       recreation, failingDisk, crashLoop, refusedReplication ?? lockedOutRole,
       failingContact, failingClient ?? abandonedClient, undatedFailover,
     ].compactMap(\.self)
     // Past trouble matters only if no incident tells it.
-    return (incidents.isEmpty ? listed + present + unexplained : present) + [unheardMember].compacted()
-  }
-
-  private var unexplained: [Finding] {
-    [regainedLock, secondPromotion, pastStall, givenUpWaits, expiredLock].compactMap(\.self)
+    return incidents.isEmpty ? listed + present + [pastStall].compacted() : present
   }
 
   /// Those that ask about trouble which has ended.
   var past: [Finding] {
-    (unexplained + [abandonedClient, undatedFailover].compactMap(\.self)).filter { finding in
+    [pastStall, abandonedClient, undatedFailover].compactMap(\.self).filter { finding in
       finding.evidence.last?.at.map { log.lastAt > $0 + Horizon.series } ?? true
     }
   }
@@ -68,11 +64,6 @@ struct ReservationFinder: ReadsObservations {
     clause.map {
       Finding(code, member: Unnamed.name(line?.member), by: line.map { [tracks.evidence($0)] } ?? [], $0)
     }
-  }
-
-  /// Each member that has a log must be on time in it.
-  private var unheardMember: Finding? {
-    finding(.openQuestion, by: nil, end.members.firstNonNil(silences.missingRounds))
   }
 
   private var namesakes: Finding? {
@@ -144,7 +135,7 @@ struct ReservationFinder: ReadsObservations {
 
   private var unmanagedLeader: Finding? {
     guard let last = conditions.primaryWithoutLock else {
-      let pause = tracks.maintenance.spans.last?.began
+      let pause = tracks.maintenance.changes.last?.began
       return conditions.isPaused
         ? finding(.atRisk, by: pause, "the cluster is paused: no standby takes over automatically") : nil
     }
@@ -156,40 +147,6 @@ struct ReservationFinder: ReadsObservations {
       )
     }
     return finding(.atRisk, by: last, "\(last.member ?? "the primary") stays primary without a renewed leader lock")
-  }
-
-  private var regainedLock: Finding? {
-    guard let lock = tracks.leadership.terms.last?.began, lock.reason == .alreadyPrimary, let name = lock.member
-    else { return nil }
-    return finding(
-      .openQuestion,
-      by: lock,
-      "\(name) had no leader lock before \(lock.at.timeOfDay), and the log does not show why"
-    )
-  }
-
-  private var secondPromotion: Finding? {
-    guard let lock = conditions.promotion(after: .leader), let name = lock.member else { return nil }
-    return finding(
-      .openQuestion,
-      by: lock,
-      "\(name) had to be promoted again at \(lock.at.timeOfDay), and the log does not show why"
-    )
-  }
-
-  /// A time longer than `ttl` in which nobody showed the lock, and after which the leader had to take it anew.
-  private var expiredLock: Finding? {
-    let pauses = tracks.lock.shown.adjacentPairs().filter {
-      $0.state != .free && tracks.shows(.lockTaken, $1.began)
-    }
-    guard let (before, after) = pauses.last, let end = before.to, after.from > end + tracks.timing.ttl else {
-      return nil
-    }
-    return finding(
-      .openQuestion,
-      by: after.began,
-      "no line shows who led from \(end.timeOfDay) to \(after.from.timeOfDay)"
-    )
   }
 
   /// Requests that have not failed for long enough to call a member cut off; one failure of one standby is no news.
@@ -218,7 +175,8 @@ struct ReservationFinder: ReadsObservations {
       return finding(.atRisk, by: loss.by, "the DCS has lost its quorum: until it is back, no member can become leader")
     }
     let isOnlyMember = tracks.store.singleMember != nil
-    let lost = tracks.store.lostMembers.filter {
+    let stillLost = tracks.store.lostMembers.filter { tracks.coverage.isComplete(after: $0.by) }
+    let lost = stillLost.filter {
       tracks.store.lostMembers.count > 1 || isOnlyMember || end.seconds(since: $0.by.at) >= StoreTime.lossNoticed
         || tracks.shows(.exit, $0.by) && conditions.isLockKept(after: $0.by.latest)
     }

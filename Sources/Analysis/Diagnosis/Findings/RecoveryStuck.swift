@@ -22,7 +22,7 @@ extension FindingDetectors {
 
   /// The server has been starting for minutes when the log ends, without progress in redo.
   private func stuckStart(of member: String) -> Finding? {
-    guard let span = facts.tracks.servers[member]?.spans.last, span.state == .starting, let began = span.began,
+    guard let span = facts.tracks.servers[member]?.changes.last, span.state == .starting, let began = span.began,
       facts.window.contains(span.from)
     else { return nil }
     guard let last = facts.tracks.standstill(of: member, in: span) else { return nil }

@@ -105,7 +105,7 @@ extension FindingDetectors {
     guard facts.conditions.restoration(of: member, after: facts.draft.lossOf(member)) == nil,
       facts.tracks.servers[member]?.finalState == .recovery,
       let last = facts.tracks.replication[member]?.lastBreak,
-      !facts.tracks.isOvercome(last), !facts.silences.mayStreamUnseen(member, since: last.at)
+      !facts.tracks.isOvercome(last), facts.tracks.replication[member]?.isKnownAtEnd == true
     else { return nil }
     return facts.finding(.replicationBroken, .warning, member: member, by: [last]) {
       "\(member) is running but not replicating."
@@ -119,10 +119,10 @@ extension FindingDetectors {
     else { return nil }
     let breaks = facts.episode(.brokenStream, of: member)
     let span = Window(from: facts.draft.lossOf(member), to: facts.end)
-    let wasUp = history.spans.within(span).allSatisfy { $0.state == .recovery }
+    let wasUp = history.changes.within(span).allSatisfy { $0.state == .recovery }
     guard wasUp, history.state(at: span.from) == .recovery, let breaks else { return nil }
     // Without a line about its return, this finding would have a standby restarted that may be streaming.
-    guard facts.isBack(member) || !facts.silences.mayStreamUnseen(member, since: breaks.last.at) else { return nil }
+    guard facts.isBack(member) || facts.tracks.replication[member]?.isKnownAtEnd == true else { return nil }
     return facts.finding(.replicationBroken, .warning, member: member, by: breaks.evidence) {
       "\(member) was running but not replicating for a while."
     }

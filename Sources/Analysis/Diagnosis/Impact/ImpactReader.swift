@@ -76,12 +76,10 @@ struct ImpactReader {
       return seen
     }
     guard let client = outage.client, !client.isWithoutParser, client.lastGood != nil else {
-      return window(
-        outage.window,
-        outage.certainSeconds(in: facts.observations.openOutages),
-        nil,
-        by: observer(of: outage)
-      )
+      let (open, observer) = (facts.observations.openOutages, observer(of: outage))
+      // A client that logs only its errors may have failed for longer than they show.
+      let longest = observer == .client ? nil : facts.observations.proofsOfWork(around: outage).longestSeconds
+      return window(outage.window, outage.certainSeconds(in: open), longest, by: observer)
     }
     return window(outage.window, max(0, (outage.window.seconds ?? 0) - client.rhythm), nil, by: .client)
   }

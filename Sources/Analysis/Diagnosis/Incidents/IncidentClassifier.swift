@@ -8,6 +8,7 @@ struct IncidentClassifier: ReadsObservations {
 
   var kind: IncidentKind {
     if overlap?.isProven == true { return .splitBrain }
+    if draft.changes.only?.hasPredecessor == false { return .primaryOutage }
     if !draft.changes.isEmpty { return draft.changes.allSatisfy(\.isPlanned) ? .switchover : .failover }
     if draft.has(.split) { return .replicaOutage }
     if draft.disturbances.contains(where: \.isPromotion) { return kindOfPromotion }
@@ -55,7 +56,7 @@ struct IncidentClassifier: ReadsObservations {
   /// Whether the primary's server itself stopped, so that this is more than a shortage.
   private var isServerDown: Bool {
     draft.all(.primaryInterruption).contains { disturbance in
-      disturbance.member.flatMap { tracks.servers[$0] }?.spans.within(disturbance.window).contains {
+      disturbance.member.flatMap { tracks.servers[$0] }?.changes.within(disturbance.window).contains {
         [.down, .starting].contains($0.state)
       } == true
     }
@@ -112,7 +113,9 @@ extension IncidentDraft {
       return isReplicaOnly ? (.degraded, observations.log.lastAt) : (.ongoing, nil)
     }
     // If the former primary has no name, its return cannot be recognised.
-    let isNamed = changes.allSatisfy { $0.isPlanned || $0.isStandby || Unnamed.name($0.oldPrimary) != nil }
+    let isNamed =
+      changes.allSatisfy { $0.isPlanned || $0.isStandby || Unnamed.name($0.oldPrimary) != nil }
+      || observations.conditions.listing?.showsAllStreaming == true
     guard !lostMembers.isEmpty || !isNamed else {
       // Clients may write again through a failover that the log does not show.
       let states = openInterruptions.compactMap(\.member).map { observations.conditions.end(of: $0).state }

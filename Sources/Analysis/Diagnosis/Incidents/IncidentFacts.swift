@@ -54,7 +54,10 @@ public struct IncidentFacts: Sendable, ReadsObservations {
     let stop = outcome.status == .resolved ? draft.nextStackStop(in: observations) : nil
     boundary = stop.flatMap { $0 < outcome.end ?? $0 ? $0 : nil }
     if boundary != nil { milestones.redundancyRestoredAt = nil }
-    (self.milestones, status, end) = (milestones, outcome.status, boundary ?? outcome.end)
+    // A second primary may outlast the outage.
+    let overlapEnd = overlap?.window.to
+    let lastEnd = outcome.end.map { max($0, overlapEnd ?? $0) }
+    (self.milestones, status, end) = (milestones, outcome.status, boundary ?? lastEnd)
     // Any later line may explain an incident that is not over, up to the next one; one that returns outlasts others.
     let last = status == .resolved ? end?.advanced(bySeconds: Slack.step) : nil
     let limit = max((draft.lastRoundAt == nil ? next : nil) ?? observations.log.lastAt, end ?? start)
@@ -193,7 +196,7 @@ extension IncidentFacts {
     guard members.count < 2 || !members.allSatisfy(log.isHeard), let back = last(.lockTaken),
       !tracks.store.withoutQuorum.contains(where: { $0.window.overlaps(window) })
     else { return false }
-    let readings = tracks.lock.shown.upTo(back.at)
+    let readings = tracks.lock.provenSpans.upTo(back.at)
     // After so long without the DCS, the lock that it finds may come from a cache or from a member that lags.
     if back.reason == .held {
       return kind == .dcsOutage && members.count > 1 && members.count(where: log.isHeard) == 1
@@ -208,7 +211,7 @@ extension IncidentFacts {
   private var isLockUnwatched: Bool {
     // Without the DCS, nobody reads the lock, and nobody can take it.
     guard kind != .dcsOutage else { return false }
-    let readings = tracks.lock.shown
+    let readings = tracks.lock.provenSpans
     let during = readings.upTo(draft.trouble.to ?? log.lastAt).after(start)
     let around = readings.upTo(start).suffix(1) + during + readings.after(during.last?.from ?? start).prefix(1)
     return around.adjacentPairs().contains { earlier, later in

@@ -12,18 +12,21 @@ struct IncidentWords {
   let sequel: LaterTracks?
 
   var title: String {
-    if !impact.otherWriteOutages.isEmpty, impact.writeOutage?.to != nil, let total = impact.secondsWithoutWrites {
-      let least = impact.writeOutages.contains(where: \.isLowerBound) ? "at least " : ""
-      return "\(shortTitle), in all \(least)\(durationText(total)) without writes"
-    }
-    let outage =
-      impact.writeOutage.map { window in
-        // Both ends may be in the same second of a log without fractions.
-        window.statedDuration.map { $0 >= 0.05 ? ", \(Self.length(of: window)) without writes" : "" }
-          ?? (isFailing && !isFailureTheHead
-            ? ", writes still fail" : "")
-      } ?? ""
-    return shortTitle + outage
+    guard let outage = impact.writeOutage else { return shortTitle }
+    guard outage.to != nil else { return shortTitle + (isFailing && !isFailureTheHead ? ", writes still fail" : "") }
+    if let bounds = boundsWithoutPrimary { return "\(shortTitle), \(bounds) without a primary" }
+    // Both ends may be in the same second of a log without fractions.
+    guard let length = impact.lengthWithoutWrites else { return shortTitle }
+    return "\(shortTitle), \(impact.otherWriteOutages.isEmpty ? "" : "in all ")\(length) without writes"
+  }
+
+  /// Without the logs of clients and proxies, only the time without a primary has an upper bound.
+  private var boundsWithoutPrimary: String? {
+    guard let window = impact.writeOutages.only, window.maximum == nil, window.observedBy != .client,
+      let outage = facts.draft.outages.only,
+      let most = facts.observations.proofsOfWork(around: outage).longestWithoutPrimary
+    else { return nil }
+    return boundsText(window.countedSeconds, most)
   }
 
   var shortTitle: String { head + promotion + harm }
@@ -54,9 +57,10 @@ struct IncidentWords {
     let isGivenUp =
       facts.has(.failedPromotion)
       || facts.has(.lockRelease, of: change.newPrimary, in: later)
-    if isGivenUp { return ", promotion failed" }
+    let subject = facts.kind == .primaryOutage ? "" : ", promotion"
+    if isGivenUp { return subject + " failed" }
     let isOpen = facts.status == .ongoing && facts.tracks.isLogging(change.newPrimary)
-    return isOpen ? ", promotion not confirmed" : ""
+    return isOpen ? subject + " not confirmed" : ""
   }
 
   /// Whether a line near the end of the log shows that writes fail; that no line shows them working proves nothing.
@@ -119,6 +123,7 @@ struct IncidentWords {
       let verb = facts.first(.foundStopped) == nil ? hasStopped : "restarted"
       return "Whole cluster \(verb)" + (facts.change == nil ? "" : ", failover" + move)
     }
+    if facts.kind == .primaryOutage, let change = facts.change { return "Promotion of \(change.newPrimary)" }
     if let count = facts.crashLoop, rootCause.code != .diskFull {
       return "\(primary ?? "Primary") crashed \(count) times"
     }
@@ -186,7 +191,7 @@ struct IncidentWords {
       let term = Window(from: change.acquiredAt - Slack.stamp, to: next.acquiredAt + facts.tracks.timing.lateRound)
       let isUnpromoted =
         facts.first(.withdrawnPromotion, of: change.newPrimary, in: term) != nil
-        && facts.tracks.servers[change.newPrimary]?.writableSpans.within(term).isEmpty != false
+        && facts.tracks.servers[change.newPrimary]?.openings.within(term).isEmpty != false
       if !isUnpromoted || all.last == next.newPrimary { all.append(change.newPrimary) }
     }
     all += changes.suffix(1).map(\.newPrimary)
@@ -253,7 +258,7 @@ struct IncidentWords {
     let leader = Unnamed.name(facts.tracks.leadership.leader(at: facts.start))
     guard let member = facts.subject, leader == nil else { return true }
     return facts.conditions.isStandby(member)
-      || facts.tracks.servers[member]?.spans.contains { $0.state == .recovery } != false
+      || facts.tracks.servers[member]?.changes.contains { $0.state == .recovery } != false
   }
 
   /// Whether the proxy's own lines show that it did not reach the primary; else only clients are known to have failed.
@@ -343,9 +348,10 @@ struct IncidentWords {
     findings.first { $0.severity == .critical && $0.code != .leaderLost && $0.code != .noServerAvailable }?.summary
   }
 
-  /// The length of an outage that is over: `36.3 s`, `13 min 25 s`, or `at least 36.3 s` if clients may have met more.
+  /// The length of an outage that is over: `36.3 s`, `1.5 to 11.0 s`, or `at least 1.5 s` without an upper bound.
   private static func length(of outage: ImpactWindow) -> String {
     let seconds = outage.statedDuration ?? 0
-    return (outage.isLowerBound ? "at least " : "") + (seconds < 59.95 ? tenthsText(seconds) : durationText(seconds))
+    guard outage.isLowerBound else { return briefDurationText(seconds) }
+    return boundsText(seconds, outage.statedMaximum) ?? "an unknown time"
   }
 }

@@ -80,7 +80,7 @@ struct MilestoneReader: ReadsObservations {
     // A primary that takes its lock back needs no promotion.
     if let server = tracks.servers[change.newPrimary], server.hasServerLog, let clientsBack,
       ready ?? clientsBack >= clientsBack,
-      server.writableSpans.last(upTo: later.from)?.window.contains(clientsBack) == true
+      server.staysWritable(from: later.from, to: clientsBack)
     {
       return change.acquiredAt
     }

@@ -68,7 +68,7 @@ public struct Refusal: Hashable, Sendable {
     let primary = leader.flatMap { observations.tracks.server(ofLeader: $0, throughout: window) }
     guard reason != .other || primary == .primary || most.value.allSatisfy(\.isStatementError) else { return nil }
     (self.reason, lines) = (reason, most.value)
-    let span = leader.flatMap { observations.tracks.servers[$0]?.spans.last(upTo: draft.start) }
+    let span = leader.flatMap { observations.tracks.servers[$0]?.changes.last(upTo: draft.start) }
     mayBePromoting = span?.began == nil && observations.tracks.clients.writesSucceeded.last(upTo: draft.start) == nil
   }
 

@@ -17,10 +17,10 @@ extension IncidentFacts {
   var secondFault: SecondFault? {
     guard let member = change?.newPrimary, let promoted = milestones.writableAt,
       let end = draft.outages.last(where: { $0.window.contains(promoted) })?.window.to,
-      let spans = tracks.servers[member]?.writableSpans.within(Window(from: promoted, to: end))
+      let spans = tracks.servers[member]?.openings.within(Window(from: promoted, to: end))
     else { return nil }
     let gaps = spans.adjacentPairs().compactMap { earlier, later in
-      earlier.window.to.flatMap { $0 < later.from ? Window(from: $0, to: later.from) : nil }
+      earlier.untilNext.to.flatMap { $0 < later.from ? Window(from: $0, to: later.from) : nil }
     }
     guard let lostAt = gaps.first?.from, let writableAt = gaps.last?.to else { return nil }
     // Patroni passes the health check as soon as it has the lock, which is a moment before the server is writable.

@@ -110,7 +110,7 @@ struct Segmentation: ReadsObservations {
     if isOfReads, draft.disturbances.contains(where: \.isShortage) { return true }
     let span = Window(from: draft.start - Slack.report, to: symptom.window.to)
     let isReplaced = tracks.synchrony.values.contains {
-      !$0.spans.within(symptom.window.widened(bySeconds: Slack.stamp)).isEmpty
+      !$0.changes.within(symptom.window.widened(bySeconds: Slack.stamp)).isEmpty
     }
     return symptom.kind == .client
       && (isReplaced || tracks.has(.noSynchronousStandby, in: span)

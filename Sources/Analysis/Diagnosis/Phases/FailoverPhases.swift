@@ -45,7 +45,7 @@ extension PhaseReader {
     guard let old = facts.oldPrimary,
       let begun = facts.first(.demotion, of: old) ?? plannedStop(of: old)
     else { return nil }
-    let span = facts.tracks.servers[old]?.spans.first { span in
+    let span = facts.tracks.servers[old]?.changes.first { span in
       span.from >= begun.at - Slack.burst && [.stopping, .down, .recovery].contains(span.state)
     }
     let end = span?.began ?? facts.first(.demoted, of: old)

@@ -18,7 +18,7 @@ package struct LockWait: Sendable {
     guard incident.kind == .primaryOutage, Self.losses.contains(incident.rootCause.code),
       facts.tracks.isManagerShown, facts.tracks.manager.hasLock, !facts.conditions.isPaused,
       let holder = facts.oldPrimary,
-      facts.tracks.lock.spans.last(where: { $0.state != .free })?.state == .held(by: holder)
+      facts.tracks.lock.changes.last(where: { $0.state != .free })?.state == .held(by: holder)
     else { return nil }
     let fault = facts.milestones.faultAt ?? facts.start
     let agent = facts.tracks.agents[holder]
@@ -27,7 +27,7 @@ package struct LockWait: Sendable {
     let setting = settings.last { $0.setting == "ttl" }
     let stated = setting?.value.flatMap(Double.init)
     let ttl = stated ?? min(max(facts.tracks.timing.ttl, setting?.lower ?? 0), setting?.upper ?? .infinity)
-    let free = facts.tracks.lock.spans.last.flatMap { $0.state == .free ? max(fault, $0.from) : nil }
+    let free = facts.tracks.lock.changes.last.flatMap { $0.state == .free ? max(fault, $0.from) : nil }
     // Patroni may be set to leave repeated heartbeats out.
     expiresAt = max(round, fault - facts.tracks.timing.round) + ttl
     assumedTTL = stated == nil ? ttl : nil

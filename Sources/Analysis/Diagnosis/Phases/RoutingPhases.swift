@@ -87,7 +87,7 @@ extension PhaseReader {
     let first = refused.first
     let suspect = first.member ?? facts.oldPrimary
     let history = suspect.flatMap { facts.tracks.servers[$0] }
-    let demoted = history?.spans.last { $0.state == .recovery && $0.from <= first.at }
+    let demoted = history?.changes.last { $0.state == .recovery && $0.from <= first.at }
     // A client that searches several servers for the primary meets standbys, too.
     let isElsewhere = first.member == nil && history?.hasServerLog == true && demoted == nil
     let member = isElsewhere ? nil : suspect
@@ -128,7 +128,7 @@ extension PhaseReader {
     }
     guard let member else { return recovery }
     let window = Window(from: last, to: nil)
-    let writable = facts.tracks.servers[member]?.writableSpans.within(window).first
+    let writable = facts.tracks.servers[member]?.openings.within(window).first
     // A proxy prints whole seconds, so its DOWN can seem to come before the last write that it let through.
     let down = facts.tracks.proxies.firstDown(of: member, in: Window(from: max(from, last - Slack.stamp), to: nil))
     let edges = [writable.map { Edge($0.from, by: $0.began) }, down.map { Edge($0.by) }].compactMap { $0 }

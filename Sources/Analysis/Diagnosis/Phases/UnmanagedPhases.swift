@@ -69,7 +69,7 @@ extension PhaseReader {
 
   private func stray(_ disturbance: Disturbance) -> Phase {
     let end = disturbance.window.to.map { end in
-      Edge(end, by: disturbance.member.flatMap { facts.tracks.servers[$0]?.spans.last(upTo: end)?.began })
+      Edge(end, by: disturbance.member.flatMap { facts.tracks.servers[$0]?.changes.last(upTo: end)?.began })
     }
     let from = Edge(disturbance.start, by: disturbance.evidence.first)
     return phase(.dualPrimary, member: disturbance.member, from: from, to: end) {
@@ -90,9 +90,9 @@ extension PhaseReader {
 
   private func unmanaged(_ change: LeadershipChange) -> Phase? {
     guard let stall = facts.silence, stall.extent == .agentOnly else { return nil }
-    let writable = facts.tracks.servers[change.oldPrimary]?.writableSpans.last { $0.from <= change.acquiredAt }
-    guard let writable, writable.window.overlaps(stall.window) else { return nil }
-    let ends = [stall.window.to, writable.to].compactMap { $0 }
+    let writable = facts.tracks.servers[change.oldPrimary]?.openings.last { $0.from <= change.acquiredAt }
+    guard let writable, writable.untilNext.overlaps(stall.window) else { return nil }
+    let ends = [stall.window.to, writable.nextAt].compactMap { $0 }
     let from = Edge(stall.start, by: stall.killed)
     let to = ends.min().map { Edge($0) }
     return phase(.unmanagedPrimary, member: change.oldPrimary, from: from, to: to) {

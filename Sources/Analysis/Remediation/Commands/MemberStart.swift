@@ -28,7 +28,7 @@ struct MemberStart {
     case "running" where isUnclear:
       explanation = " Its container runs, but Patroni is silent."
       (commands, sequels) = ([advice.commands.look], [Step.Sequel("if it is still missing", [kill, start])])
-    case nil where isUnclear && member.silence == .unexplained && member.name != advice.context.leader:
+    case nil where isUnclear && member.silence == .outlasted && member.name != advice.context.leader:
       explanation =
         " It has only fallen silent\(place.isDocker ? ", so check first" : ""); if it runs, the start changes nothing."
       if place.isDocker { commands = check + commands }

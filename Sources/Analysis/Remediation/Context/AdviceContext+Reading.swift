@@ -44,9 +44,9 @@ extension AdviceContext {
     isLeaderReported = mayLeaderBeWell && lead?.lock != nil
     mayLeaderWriteUnwatched =
       [.silent, .detached].contains(lead?.agent?.value)
-      && leader.flatMap { observations.tracks.servers[$0]?.finalState } == .primary
+      && leader.flatMap { observations.tracks.servers[$0]?.changes.last?.state } == .primary
     let takeover = observations.tracks.leadership.terms.dropFirst().last?.from
-    let restart = leader.flatMap { observations.tracks.servers[$0]?.writableSpans.dropFirst().last?.from }
+    let restart = leader.flatMap { observations.tracks.servers[$0]?.openings.dropFirst().last?.from }
     isLeaderNew =
       takeover.map { observations.log.lastAt < $0 + observations.tracks.timing.lateRound } == true
       || restart.map { observations.log.lastAt < $0 + ServerTime.streamTrial } == true

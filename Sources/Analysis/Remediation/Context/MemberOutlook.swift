@@ -150,7 +150,7 @@ extension MemberOutlook {
     isListedOnOldTimeline = observations.conditions.listing?.isLeftBehind(name) == true
     hasNeverWritten =
       observations.conditions.isStandbyCluster(at: observations.log.lastAt)
-      && observations.tracks.servers[name]?.writableSpans.isEmpty == true
+      && observations.tracks.servers[name]?.openings.isEmpty == true
     isTaggedNotToLead = end.isTaggedNotToLead
     (silence, cannotFollow) = (observations.silences.silence(of: name)?.meaning, end.cannotFollow)
     isNameGuessed =

@@ -9,8 +9,8 @@ struct Aftermath {
   /// Begins with "whether".
   let doubt: String?
   let isLeaderAlone: Bool
-  /// Whether the lost member has started again, and only logs that are missing would show it replicate.
-  let isUncovered: Bool
+  /// Whether a line, or a silence of a complete log, shows that something is still broken.
+  let isProven: Bool
 
   init(after incident: Incident, in cluster: Cluster, _ end: EndState) {
     let old = end.members.first { $0.name == incident.oldPrimary && $0.name != incident.newPrimary ?? $0.name }
@@ -28,11 +28,15 @@ struct Aftermath {
     }
     let short = incident.isShortageOfStandby ? incident.rootCause.member : nil
     let runs = !isDual ? "may still run" : second?.server?.current == nil ? "probably still runs" : "still runs"
+    let starting = end.members.filter {
+      $0.server?.current == .starting && $0.state == .unknown && $0.name != old?.name
+    }
     let clauses = [
       short.map { "\($0) is out of \(incident.rootCause.code == .diskFull ? "disk space" : "connections")" },
       second.map { "\($0.name) \(runs) as a second primary" },
       cluster.outOfService, clause(idle.map(\.name), "does not replicate", "do not replicate"),
       clause(cutOff.map(\.name), "cannot reach the DCS", "cannot reach the DCS"),
+      clause(starting.map(\.name), "has not finished restarting", "have not finished restarting"),
       old.flatMap { $0.state == .unknown && $0.isInRepair ? "\($0.name) is being rewound or rebuilt" : nil },
     ].compactMap(\.self)
     let away = old.flatMap {
@@ -41,8 +45,10 @@ struct Aftermath {
     }
     shown = clauses.isEmpty ? nil : ([away].compactMap(\.self) + clauses).joined(separator: ", and ")
     unseen = clauses.isEmpty && old?.state == .unknown ? old : nil
-    let lost = old ?? end.members.first { $0.name == incident.rootCause.member }
-    isUncovered = clauses.isEmpty && lost?.probedAt.map { $0 > incident.startedAt } == true
+    // The incident of a standby stays open until a line shows its end, which a complete log would have.
+    let doubted = end.members.filter { $0.part != .leader && $0.isHeard && $0.state != .streaming }
+    let isStandbyOut = incident.kind == .replicaOutage && doubted.allSatisfy(\.isCovered)
+    isProven = !clauses.isEmpty || isStandbyOut || end.members.contains(where: \.isShownOut)
     doubt =
       unseen.map { "whether \($0.name) is back" }
       ?? old.flatMap {
@@ -55,6 +61,6 @@ struct Aftermath {
       && left.allSatisfy { $0.stateAtEnd.isFine && [.leader, .standbyLeader].contains($0.roleAtEnd) }
   }
 
-  /// For a title: a member whose own log is there would have logged its return.
-  var brief: String? { shown ?? unseen.flatMap { $0.isHeard && !isUncovered ? "\($0.name) is not back" : nil } }
+  /// For a title.
+  var brief: String? { shown ?? unseen.flatMap { $0.isShownOut ? "\($0.name) is not back" : nil } }
 }

@@ -16,6 +16,8 @@ package struct Grounds: Sendable {
   package var probations: [String: String] = [:]
   /// One for each lasting trouble that is not over.
   package var risks: [Finding] = []
+  /// The lost members of the DCS whose return would be in lines that are missing.
+  package var unwatchedStoreMembers: [String] = []
   /// What a log without an incident shows, as a clause.
   package var calm = ""
   /// A change of leader that was asked for in vain.

@@ -9,7 +9,7 @@ enum LogRequirement: CaseIterable {
   case troubleStaysAway
   case pathIsOpen
   case failoverIsPossible
-  case returnsAreShown
+  case membersAreHeard
   case serviceIsShown
   case criticalLinesAreExplained
   case inputIsWhole
@@ -32,11 +32,12 @@ private struct Examination {
       case .answersAreGood: [end.present.flatMap(reservation)]
       case .serviceIsRestored: [incidents(.ongoing).last.map(reservation)]
       case .clientsSucceed: [failingClient]
-      case .membersAreBack: [(incidents(.degraded).last { !isUncovered($0) } ?? unhealed).map(Reservation.lack)]
+      case .membersAreBack: [(incidents(.degraded).last(where: hasProvenAftermath) ?? unhealed).map(Reservation.lack)]
       case .troubleStaysAway: [grounds.incidents.last(where: isBetweenRounds).map(Reservation.returning)]
-      case .pathIsOpen: [demotion, isPathClosed ? .noService : nil]
+      case .pathIsOpen: [demotion, isPathClosed ? unprovenReturn ?? .noService : nil]
       case .failoverIsPossible: memberReservations
-      case .returnsAreShown: [incidents(.degraded).last(where: isUncovered).map(Reservation.unseenReturn)]
+      case .membersAreHeard:
+        [unprovenReturn ?? lackOfRecentLines] + grounds.unwatchedStoreMembers.map(Reservation.absent)
       case .serviceIsShown: [end.isAtWork ? nil : .noService]
       case .criticalLinesAreExplained: [report.graveLine.map(Reservation.graveLine)]
       case .inputIsWhole: [gap, grounds.whyIncomplete == nil ? nil : .incompleteInput]
@@ -56,8 +57,23 @@ private struct Examination {
     grounds.incidents.filter { $0.status == status && !isBetweenRounds($0) }
   }
 
-  private func isUncovered(_ incident: Incident) -> Bool {
-    Aftermath(after: incident, in: report.cluster, end).isUncovered
+  private func hasProvenAftermath(_ incident: Incident) -> Bool {
+    Aftermath(after: incident, in: report.cluster, end).isProven
+  }
+
+  /// An all-clear needs a line that shows each lost member back.
+  private var unprovenReturn: Reservation? { incidents(.degraded).last.map { .noRecentLine(of: [], after: $0) } }
+
+  /// It also needs a recent line of each member, after the last incident.
+  private var lackOfRecentLines: Reservation? {
+    // What `check` could not ask is a reservation of its own.
+    guard end.isAtWork, end.present == nil else { return nil }
+    let lastIncident: Instant? = grounds.incidents.last { $0.risk == nil && $0.startedAt.isDated }?.startedAt
+    let unheard: [MemberEnd] = end.members.filter { member in
+      guard member.isHeardAtEnd else { return member.isNamed }
+      return member.lastHeardAt.map { $0 < lastIncident ?? $0 } ?? false
+    }
+    return unheard.isEmpty ? nil : .noRecentLine(of: unheard, after: nil)
   }
 
   private func reservation(in present: Present) -> Reservation? {

@@ -13,8 +13,8 @@ enum Reservation {
   case failingClient(Finding)
   /// The incident has cost a member that is not back.
   case lack(after: Incident)
-  /// That member runs again, and the log does not cover its replication.
-  case unseenReturn(after: Incident)
+  /// No recent line shows that a member is well; `after` is the incident that has cost it, if there is one.
+  case noRecentLine(of: [MemberEnd], after: Incident?)
   /// The incident's trouble has paused, and is expected to return.
   case returning(Incident)
   /// The cluster has lost its writes by becoming a standby cluster.
@@ -35,7 +35,7 @@ enum Reservation {
     switch self {
     case .faults, .failuresBeside, .ongoing, .lack, .returning, .risk: .wrong
     case .reservation(let finding): finding.code == .atRisk ? .wrong : .notCovered
-    case .unfinished, .failingClient, .unseenReturn, .demoted, .noService, .graveLine, .unasked, .unendedOutage,
+    case .unfinished, .failingClient, .noRecentLine, .demoted, .noService, .graveLine, .unasked, .unendedOutage,
       .unseenChange, .absent,
       .incompleteInput:
       .notCovered

@@ -14,7 +14,8 @@ struct VerdictWords {
     case .ongoing(let incident): words(during: incident)
     case .unfinished(let incident): words(forUnfinished: incident)
     case .failingClient(let finding): words(but: finding)
-    case .lack(let incident), .unseenReturn(let incident): words(lacking: incident)
+    case .lack(let incident), .noRecentLine(_, after: let incident?): words(lacking: incident)
+    case .noRecentLine(let members, after: nil): words(forUnheard: members)
     case .returning(let incident): words(betweenRoundsOf: incident)
     case .demoted(let incident): Wording(after: incident, stateOfStandbyCluster)
     case .noService: grounds.incidents.last.map(withoutService(after:)) ?? withoutService
@@ -126,6 +127,21 @@ struct VerdictWords {
     )
   }
 
+  private func words(forUnheard members: [MemberEnd]) -> Wording {
+    let names: String = listText(members.map(\.name))
+    let lastLine: Instant? = members.compactMap(\.lastHeardAt).max()
+    let lack: String = "no line of \(names)" + (lastLine.map { " after \($0.timeOfDay)" } ?? "")
+    let doubt: String = "whether \(names) \(members.count == 1 ? "is" : "are") well"
+    guard let incident = grounds.incidents.last else {
+      return Wording("\(end.working), but the log has \(lack).").titled(
+        "\(end.service), but the log has \(lack).",
+        doubts: [doubt]
+      )
+    }
+    return Wording("\(end.working), but the log has \(lack)", because: incident)
+      .titled("\(end.service), but the log has \(lack).").explained(service: end.service + ".", doubts: [doubt])
+  }
+
   // MARK: - Findings
 
   private func words(forRisk risk: Finding) -> Wording {
@@ -139,8 +155,13 @@ struct VerdictWords {
       return Wording("It is not known whether writes work; \(finding.summary)").titled(by: finding.evidence)
     }
     let isOfClient = finding == grounds.failingClient
+    // Only a line after the client's first failure shows that the primary has outlived it.
+    var primary = "A primary is running"
+    if let seenAt = end.writes?.since, let failedAt = finding.evidence.first?.at, seenAt < failedAt {
+      primary = "A primary was running at \(seenAt.timeOfDay)"
+    }
     let work =
-      end.doWritesWork ? (isOfClient ? "A primary is running" : end.working) : "The standby cluster is replicating"
+      end.doWritesWork ? (isOfClient ? primary : end.working) : "The standby cluster is replicating"
     let quiet = finding.code == .partialView || !end.isAtWork ? calm : work
     let opening = grounds.incidents.isEmpty ? quiet : "\(work) after \(count)"
     return Wording("\(opening), but \(finding.summary)")

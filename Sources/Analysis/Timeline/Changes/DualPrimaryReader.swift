@@ -49,14 +49,21 @@ public struct DualPrimaryReader: ReadsChanges {
   /// The time in which both the old and the new primary accepted writes, if that is proven or possible.
   private func overlap(in change: LeadershipChange) -> PrimaryOverlap? {
     guard let (oldSpan, newSpan) = spans(of: change) else { return nil }
-    let end = min(oldSpan.to ?? log.lastAt, newSpan.to ?? log.lastAt)
+    let limits = [tracks.servers[change.oldPrimary]?.limit(of: oldSpan), newSpan.nextAt].compactMap(\.self)
+    let end = limits.min() ?? log.lastAt
     guard end.seconds(since: newSpan.from) > Slack.burst else { return nil }
     let old = change.oldPrimary
     let silence = silences.silence(ofPrimary: old, around: newSpan.from)
     guard let first = signOfLife(of: old, after: newSpan.from, until: end) else {
-      guard oldSpan.to == nil, silence?.leavesServerRunning == true else { return nil }
+      guard oldSpan.nextAt == nil, silence?.leavesServerRunning == true else { return nil }
       let lines = [newSpan.began, tracks.agents[old]?.signs.last].compactMap(\.self)
-      return PrimaryOverlap(old: old, new: change.newPrimary, window: newSpan.window, isProven: false, evidence: lines)
+      return PrimaryOverlap(
+        old: old,
+        new: change.newPrimary,
+        window: newSpan.untilNext,
+        isProven: false,
+        evidence: lines
+      )
     }
     let lag = clockLag(in: change)
     let proof = signOfLife(of: change.oldPrimary, after: min(newSpan.from + lag, end), until: end) ?? first
@@ -66,14 +73,14 @@ public struct DualPrimaryReader: ReadsChanges {
     let isInOtherFile = log.sources[proof.source]?.input != newSpan.began.flatMap { log.sources[$0.source]?.input }
     let mayBeSkew = isInOtherFile || tracks.leadership.terms.last(upTo: change.acquiredAt)?.lateHeartbeat != nil
     let isBeyondDoubt = proof.earliest > (newSpan.began?.latest ?? newSpan.from) + doubt
-    let isProven = (oldSpan.to != nil || !mayBeSkew) && isBeyondDoubt
+    let isProven = (oldSpan.nextAt != nil || !mayBeSkew) && isBeyondDoubt
     let wasFrozen = isProven && silence.map { $0.extent != .agentOnly && $0.window.to != nil } == true
     let resumedAt = tracks.agents[old]?.signs.first(after: newSpan.from)?.at ?? proof.at
     let start = wasFrozen ? min(resumedAt, proof.at) : newSpan.from
     return PrimaryOverlap(
       old: old,
       new: change.newPrimary,
-      window: Window(from: start, to: [oldSpan.to, newSpan.to].compactMap(\.self).min()),
+      window: Window(from: start, to: limits.min()),
       isProven: isProven,
       evidence: [newSpan.began, proof].compactMap { $0 }
     )
@@ -150,19 +157,19 @@ public struct DualPrimaryReader: ReadsChanges {
     // The end of the promotion may be missing, so an old primary that ran on after the election rules nothing out.
     let mayLackPromotion =
       tracks.coverage.routine.withoutRounds.contains(change.newPrimary)
-      || new.writableSpans.first(after: change.acquiredAt - Slack.stamp) == nil
+      || new.openings.first(after: change.acquiredAt - Slack.stamp) == nil
     if mayLackPromotion, [.primary, .unknown].contains(old.state(at: change.acquiredAt + Slack.stamp)) {
       return .unknown
     }
     if isPromotionMissing(of: change.oldPrimary, before: change.acquiredAt) { return .unknown }
     guard let (oldSpan, newSpan) = spans(of: change) else {
       // One of the two never accepted writes, unless the old one did before its first line.
-      guard let first = new.writableSpans.first else { return .excluded }
+      guard let first = new.openings.first else { return .excluded }
       let wasOldIdle = [.down, .starting, .recovery].contains(old.state(at: first.from))
-      return old.writableSpans.isEmpty && wasOldIdle ? .excluded : .unknown
+      return old.openings.isEmpty && wasOldIdle ? .excluded : .unknown
     }
     guard let end = shownEnd(of: oldSpan, in: old) else { return .unknown }
-    let isWritableAgain = old.writableSpans.contains { $0.from > oldSpan.from && $0.window.overlaps(newSpan.window) }
+    let isWritableAgain = old.openings.contains { $0.from > oldSpan.from && $0.untilNext.overlaps(newSpan.untilNext) }
     if isWritableAgain { return .unknown }
     if changes.smartShutdown(of: change.oldPrimary, lastingPast: newSpan.from) != nil { return .possible }
     // In a planned change, the new leader takes the lock only after the old one has stopped.
@@ -175,7 +182,7 @@ public struct DualPrimaryReader: ReadsChanges {
 
   /// Whether a member has led although its server's last line before a takeover leaves it a standby.
   private func isPromotionMissing(of member: String, before takeover: Instant) -> Bool {
-    guard let span = tracks.servers[member]?.spans.last(upTo: takeover),
+    guard let span = tracks.servers[member]?.changes.last(upTo: takeover),
       [.starting, .recovery, .promoting].contains(span.state)
     else { return false }
     let later = Window(from: span.from, to: takeover)
@@ -184,17 +191,17 @@ public struct DualPrimaryReader: ReadsChanges {
   }
 
   /// The new primary's first writable span, and the old primary's last one that began before it.
-  private func spans(of change: LeadershipChange) -> (old: ServerSpan, new: ServerSpan)? {
+  private func spans(of change: LeadershipChange) -> (old: ServerChange, new: ServerChange)? {
     guard let new = changes.promotion(in: change),
-      let old = tracks.servers[change.oldPrimary]?.writableSpans.last(where: { $0.from < new.from })
+      let old = tracks.servers[change.oldPrimary]?.openings.last(where: { $0.from < new.from })
     else { return nil }
     return (old, new)
   }
 
   /// The line that shows the end of a span; nil if it only shows a later start of the server.
-  private func shownEnd(of span: ServerSpan, in history: ServerHistory) -> Occurrence? {
-    guard let index = history.spans.firstIndex(of: span), index + 1 < history.spans.count,
-      let line = history.spans[index + 1].began
+  private func shownEnd(of span: ServerChange, in history: ServerHistory) -> Occurrence? {
+    guard let index = history.changes.firstIndex(of: span), index + 1 < history.changes.count,
+      let line = history.changes[index + 1].began
     else { return nil }
     let isLater = Self.isOfNonPrimary(line.kind) || line.kind == .serverStartRequested || line.kind == .agentHeartbeat
     return isLater ? nil : line
@@ -208,7 +215,7 @@ public struct DualPrimaryReader: ReadsChanges {
       guard let server = tracks.servers[member],
         !log.occurrences.contains(.rewindSucceeded, member: member, in: Window(from: trouble.from, to: nil))
       else { return false }
-      return server.writableSpans.isEmpty && !server.spans.isEmpty
+      return server.openings.isEmpty && !server.changes.isEmpty
     }
     let checks = tracks.proxies.transitions.within(trouble).filter(\.by.event.confirmsRole)
     if checks.contains(where: { check in standbys.contains { tracks.proxies.isForWrites(check, to: $0) } }) {

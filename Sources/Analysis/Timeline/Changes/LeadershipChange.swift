@@ -17,6 +17,9 @@ public struct LeadershipChange: Hashable, Sendable {
   /// Whether the new leader leads a standby cluster and stays in recovery by design.
   public var isStandby = false
 
+  /// False if no line shows that another member had led, so that the leader may only have been restarted.
+  public var hasPredecessor = true
+
   public var isPlanned: Bool { request != nil }
 
   /// The new leader and the minute of its takeover as printed, since other sources may correct its zone and clock.
@@ -35,11 +38,11 @@ extension Changes {
   /// The time from which the new leader accepted writes; nil if its log lacks that promotion.
   ///
   /// A container that was created anew has lost its earlier lines, and its next promotion belongs to a later term.
-  package func promotion(in change: LeadershipChange) -> ServerSpan? {
+  package func promotion(in change: LeadershipChange) -> ServerChange? {
     guard !isBeforeLog(of: change.newPrimary, change.acquiredAt) else { return nil }
     let nextTerm = tracks.leadership.terms.after(change.acquiredAt).first { $0.member != change.newPrimary }
     let later = Window(from: change.acquiredAt - Slack.stamp, to: nil)
-    let span = tracks.servers[change.newPrimary]?.writableSpans.within(later).first
+    let span = tracks.servers[change.newPrimary]?.openings.within(later).first
     if let span, let nextTerm, span.from > nextTerm.from + tracks.timing.ttl { return nil }
     return span
   }
@@ -85,18 +88,35 @@ extension DisturbanceFinder {
       wasLost(old.member, loss, before: request) || wasSilent(old.member, before: request, until: new.from)
         ? nil : request
     }
-    let earliest = new.from - tracks.timing.longestFailover
-    let first = request ?? new.lostStream.flatMap { $0.at < loss.at && $0.at > earliest ? $0 : nil }
     return LeadershipChange(
       oldPrimary: old.member,
       newPrimary: new.member,
       acquiredAt: new.from,
       acquired: new.began,
-      faultAt: first?.at ?? loss.at,
-      faultEvidence: first.map { [$0] + loss.evidence } ?? loss.evidence,
+      faultAt: request?.at ?? loss.at,
+      faultEvidence: request.map { [$0] + loss.evidence } ?? loss.evidence,
       request: request,
-      isStandby: new.isStandbyLeader
+      isStandby: new.isStandbyLeader,
+      hasPredecessor: request != nil || Unnamed.name(old.member) != nil || hasFollowedAnother(before: new)
     )
+  }
+
+  /// Whether the new leader had been a running standby; a restarted primary is promoted from recovery, too.
+  private func hasFollowedAnother(before term: LeaderTerm) -> Bool {
+    guard Unnamed.name(term.member) != nil else { return true }
+    let signs = Sign(
+      .replicationStreaming,
+      .replicationBroken,
+      .replicationTerminated,
+      .replicationConnectFailed,
+      .agentHeartbeat
+    ) {
+      $0.kind == .agentHeartbeat ? $0.statedRole == .replica : !$0.isSaidByUpstream
+    }
+    let later = Window(from: term.from, to: nil)
+    // Only a former primary has WAL that the new timeline lacks.
+    return occurrences.first(signs, member: term.member, in: .upTo(term.from)) != nil
+      || occurrences.contains(.rewindDiverged, .leaderDemoting, .leaderDemoted, in: later)
   }
 
   /// The clients' outage in which an unseen change of the leader took place.
@@ -106,8 +126,8 @@ extension DisturbanceFinder {
     let beats = tracks.agents[term.member]?.heartbeats.within(Window(from: term.from, to: end))
     let since = beats?.last { $0.statedRole == .leader }?.at ?? term.from
     return tracks.clients.outages.of(.write, overlapping: Window(from: since, to: end)).last { outage in
-      !outage.failures.isEmpty && outage.window.from >= term.from && outage.firstGood.map { $0.at <= end } ?? false
-    }
+      !outage.failures.isEmpty && !outage.isBeforeFirstUse && outage.window.from >= term.from
+    }.flatMap { $0.firstGood.map { $0.at <= end } == true ? $0 : nil }
   }
 
   /// Whether the leader was lost before the request, which then ended an outage and did not cause it.
@@ -138,7 +158,7 @@ extension DisturbanceFinder {
       + occurrences.of(.candidateRefused, in: window).filter { $0.reason == .waiting && $0[.member] != nil }
       + occurrences.of(.leaderDemoting, .leaderDemoted, .leaderReleased, in: window).filter { $0.reason == .request }
     // A step after which the server accepted writes anew belongs to an earlier request.
-    let since = tracks.servers[old.member]?.writableSpans.last(upTo: new.from)?.from ?? start
+    let since = tracks.servers[old.member]?.openings.last(upTo: new.from)?.from ?? start
     if let step = steps.filter({ $0.at >= since }).min(by: { $0.index < $1.index }) {
       // A scheduled request causes no trouble until the leader carries it out.
       let request = requests.last { $0.index <= step.index }

@@ -73,7 +73,7 @@ public struct MemberLoss: ReadsChanges {
     (self.member, self.change, self.changes) = (member, change, changes)
     let (fault, loss) = (outage.from, outage.to ?? outage.from + changes.tracks.timing.ttl)
     // A fault that hits the server after its return as a standby has not caused the outage.
-    let demoted = changes.tracks.servers[member]?.spans.within(Window(from: fault, to: loss)).first {
+    let demoted = changes.tracks.servers[member]?.changes.within(Window(from: fault, to: loss)).first {
       $0.state == .recovery
     }
     var around = Window(from: fault - Slack.report, to: max(demoted?.from ?? loss, fault + RuntimeTime.stopGrace))
@@ -178,6 +178,7 @@ extension Changes {
   /// The end of a file does not, as the next file may be missing, unless other logs report trouble soon after.
   fileprivate func isEnd(of member: String, after line: Occurrence, _ disturbances: [Disturbance]) -> Bool {
     let isLast = tracks.agents[member]?.signs.first(after: line.at + Slack.stamp) == nil
+    if isLast, tracks.coverage.isBlock(line.source) { return false }
     guard isLast, tracks.coverage.silence(after: line) < Slack.stamp else { return true }
     let soon = Window(from: line.at - Slack.report, to: line.at + ServerTime.lossNoticed)
     return disturbances.flatMap(\.evidence).contains { $0.source != line.source && soon.contains($0.at) }

@@ -47,7 +47,7 @@ public struct ClusterListing {
   public func has(_ member: String) -> Bool { members.contains { $0.member == member } }
 
   /// Whether the listing has a leader, and replicas that all stream.
-  var showsAllStreaming: Bool {
+  package var showsAllStreaming: Bool {
     let replicas = members.filter { !leaders.contains($0) }
     return claim != nil && !replicas.isEmpty && replicas.allSatisfy { $0.state == .streaming || hasCaughtUp($0) }
   }

@@ -28,11 +28,11 @@ extension Conditions {
   ///
   /// A standby that followed it by then proves nothing: it can stream from a server in recovery.
   func stillPromoting(_ member: String) -> Instant? {
-    guard let server = tracks.servers[member], let span = server.spans.last, span.state == .promoting else {
+    guard let server = tracks.servers[member], let span = server.changes.last, span.state == .promoting else {
       return nil
     }
     let later = Window(from: span.from + (server.hasServerLog ? tracks.timing.ttl : ServerTime.promotion), to: nil)
-    guard !log.occurrences.contains(.timelineSelected, member: member, in: span.window) else { return nil }
+    guard !log.occurrences.contains(.timelineSelected, member: member, in: span.untilNext) else { return nil }
     return log.occurrences.last(.leaderRenewed, .agentHeartbeat, member: member, in: later)?.at
   }
 
@@ -40,12 +40,11 @@ extension Conditions {
   package var stuckPromotion: String? {
     guard let term = tracks.leadership.terms.last, term.ended == nil, !term.isStandbyLeader,
       silences.silence(of: term.member)?.meaning != .witnessed,
-      let span = tracks.servers[term.member]?.spans.last, span.state == .promoting || abandonedWait != nil
+      let span = tracks.servers[term.member]?.currentChange, span.state == .promoting || abandonedWait != nil
     else { return nil }
     // A promotion often has to wait for one connection attempt of the WAL receiver.
     let late = Window(from: span.from + PatroniDefaults.lateRound, to: nil)
-    guard !log.occurrences.contains(.clientWriteSucceeded, in: late), !silences.mayHaveEndedUnseen(since: span.from)
-    else { return nil }
+    guard !log.occurrences.contains(.clientWriteSucceeded, in: late) else { return nil }
     let isRefusing =
       log.occurrences.contains(.serverRefusedWrite, member: term.member, in: late)
       || log.occurrences.last(.clientWriteFailed, in: late)?.reason == .readOnly

@@ -17,60 +17,65 @@ extension Conditions {
 extension MemberAtEnd {
   fileprivate var end: MemberEnd {
     let isSource = term?.isStandbyLeader == true && history?.finalState == .primary
-    let gone = goneAgent
+    let agent = self.agent
+    let isGone = isGone(agent)
     var end = MemberEnd(name: member, part: isLeader ? .leader : isSource ? .source : .follower)
     end.server = server.map(conditions.belief)
     end.start = start.map(conditions.belief)
     end.replication = replication.map(conditions.belief)
     end.agent = agent.map(conditions.belief)
-    end.dcs = gone == nil ? contact.map(conditions.belief) : nil
-    end.isAgentGone = gone != nil
-    end.isAgentAlive = gone == nil && end.state != .unreachable && conditions.isAgentAlive(member)
-    end.mayBeFrozen = gone?.state == .silent && end.condition != .down && !isOffNetwork
+    end.dcs = isGone ? nil : contact.map(conditions.belief)
+    end.isAgentGone = isGone
+    end.isAgentAlive = !isGone && end.state != .unreachable && conditions.isAgentAlive(member)
+    end.mayBeFrozen = isGone && agent?.state == .silent && end.condition != .down && !isOffNetwork
     if isLeader, let term { (end.lock, end.isDamaged) = (lock(in: term), isDamaged(in: term)) }
     end.isSynchronous = !isLeader && tracks.isSynchronous(member, at: log.lastAt)
     end.isNamed = Unnamed.name(member) != nil
     end.isHeard = log.isHeard(member)
-    if tracks.agents[member]?.isHeard != true, history?.hasServerLog != true, agent == nil {
-      end.probedAt = occurrences.last(.serverProbed, member: member).flatMap { $0.state == .accepting ? $0.at : nil }
-    }
-    end.isInRepair = !end.state.isFine && isRepairOrdered
+    end.isCovered = ownLastLine.map(tracks.coverage.isComplete(after:)) ?? false
+    end.lastHeardAt = lastHeardAt
+    // Only a leader that works renews its lock.
+    end.isHeardAtEnd = isHeardAtEnd || end.lock == .renewed && end.lastHeardAt == nil
+    end.isInRepair = !end.state.isFine && isRepairOrdered && (end.isCovered || ownLastLine == nil)
     return end
   }
 
-  /// The span since which Patroni has been gone; nil while Patroni runs, or may run.
-  ///
-  /// Starting Patroni does a standby no harm, so a standby's silence needs no witness.
-  private var goneAgent: StateSpan<MemberEnd.Agent>? {
-    guard tracks.manager == .patroni, let agent else { return nil }
-    guard agent.state == .silent else { return agent.state == .stopped ? agent : nil }
-    return switch silences.silence(of: member)?.meaning {
-    case .witnessed: agent
-    case .unexplained where isLeader: conditions.hasNoWitnessLeft(member) ? agent : nil
-    case .unexplained: mayWaitForLeader(since: agent.from) ? nil : agent
-    default: nil
-    }
+  /// Nil if the member's programs log elsewhere, and only the output of their start is here.
+  private var ownLastLine: Occurrence? { tracks.isLogging(member) ? lastLine : nil }
+
+  /// When the member's own programs last logged, or a table listed it.
+  private var lastHeardAt: Instant? {
+    let row: Occurrence? = occurrences.last(.clusterMemberListed, member: member)
+    let own: Occurrence? = ownLastLine
+    // Lines without an event count, too, unless they may be those of another member or of a pooler.
+    let isAlone: Bool = !log.directory.isMixed(member) && tracks.poolers.sharedSources.allSatisfy { $0 != own?.source }
+    let anyLine: Instant? = own.flatMap { isAlone ? tracks.coverage.times(of: $0.source).last : nil }
+    return [row?.at, own?.at, anyLine].compactMap(\.self).max()
   }
 
-  /// A standby's round can be late for as long as the leader's is, until the lock runs out.
-  private func mayWaitForLeader(since last: Instant) -> Bool {
-    let pace = tracks.timing.pace(of: member)
-    let nextRound = term.flatMap { tracks.agents[$0.member]?.firstRound(after: last + pace.round) }
-    return nextRound == nil && log.lastAt <= last + pace.expiry
+  /// Whether the log ends before the member's next line is overdue.
+  private var isHeardAtEnd: Bool {
+    guard let lastHeardAt else { return false }
+    // All members have the same log settings, as a rule.
+    if let agent = tracks.agents[member], agent.isHeard, tracks.agents.values.contains(where: \.isRegular) {
+      return log.lastAt <= lastHeardAt + agent.pace.overdue
+    }
+    // A search that finds heartbeats of others has left out this member's, and may have left out its trouble.
+    if tracks.coverage.routine.isSearchResult, tracks.agents[member]?.heartbeats.isEmpty == true { return false }
+    // A server that is killed logs nothing, and the rounds that would show it are in a file.
+    if tracks.coverage.inFiles.agents.contains(member) { return false }
+    // PostgreSQL alone logs its checkpoints, and repmgrd its status, every five minutes.
+    return log.lastAt <= lastHeardAt + 2 * Horizon.lately
   }
 
-  /// The server's last state, which is outdated once Patroni is gone, unless the server is a second primary.
-  var server: StateSpan<MemberEnd.Server>? {
-    let last = lastServer
-    let isSecondPrimary = last?.state == .primary && !isLeader
-    guard let gone = goneAgent, ![.down, .unresponsive].contains(last?.state), !isSecondPrimary else { return last }
-    // A leader is left alone while its lock is valid and a standby could take over.
-    let isLockValid = log.lastAt <= gone.from + tracks.timing.ttl && !isOffNetwork
-    let awaitsFailover = isLeader && gone.state == .silent && isLockValid && !conditions.hasNoWitnessLeft(member)
-    if awaitsFailover, ![.starting, .stopping].contains(last?.state) {
-      return last.map { $0.meaning($0.state, .presumed(.outdated)) }
+  /// Whether Patroni has stopped, or is silent in a way that shows the member's loss.
+  func isGone(_ agent: StateSpan<MemberEnd.Agent>?) -> Bool {
+    guard tracks.manager == .patroni else { return false }
+    return switch agent?.state {
+    case .stopped: true
+    case .silent: silences.silence(of: member)?.showsLoss == true
+    case .detached, .failing, nil: false
     }
-    return gone.meaning(gone.state == .silent ? .unresponsive : .down, .presumed(.outdated))
   }
 
   // MARK: - The leader
@@ -89,7 +94,7 @@ extension MemberAtEnd {
     ]
     let attempt = occurrences.last(kinds, member: nil)
     if attempt?.kind == .replicationConnectFailed { return .lost }
-    guard !tracks.isLogging(member), let reads = tracks.lock.shown.last, reads.state == .held(by: member),
+    guard !tracks.isLogging(member), let reads = tracks.lock.provenSpans.last, reads.state == .held(by: member),
       let last = reads.latest, lately.contains(last.at)
     else { return nil }
     return last.at >= reads.from + tracks.timing.ttl ? .renewed : .read

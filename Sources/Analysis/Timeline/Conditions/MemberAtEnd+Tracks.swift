@@ -6,18 +6,18 @@ extension MemberAtEnd {
   var history: ServerHistory? { tracks.servers[member] }
   var term: LeaderTerm? { tracks.leadership.terms.last }
   var isLeader: Bool { term?.member == member }
-  private var lastLine: Occurrence? { occurrences.last(of: member, where: \.isWrittenByMember) }
+  var lastLine: Occurrence? { occurrences.last(of: member, where: \.isWrittenByMember) }
 
   /// The member's row in `patronictl list`, unless its server has changed state or exited since.
   var row: Occurrence? {
-    let later = [history?.spans.last?.began, occurrences.last(.runtimeExited, member: member)]
+    let later = [history?.changes.last?.began, occurrences.last(.runtimeExited, member: member)]
     return occurrences.last(.clusterMemberListed, member: member).flatMap { row in
       later.allSatisfy { row.index > $0?.index ?? -1 } ? row : nil
     }
   }
 
   /// The server's state by its row; `running` decides nothing, because a diverged member is listed so, too.
-  private var listed: StateSpan<MemberEnd.Server>? {
+  var listed: StateSpan<MemberEnd.Server>? {
     guard let row else { return nil }
     // patronictl lists the members right after a switchover, while Patroni restarts the old leader.
     let answer = occurrences.last(.operatorAnswered).flatMap {
@@ -35,100 +35,13 @@ extension MemberAtEnd {
     }
   }
 
-  // MARK: - Server
-
-  /// The server's last state by its row and its own lines, regardless of the agent's state.
-  var lastServer: StateSpan<MemberEnd.Server>? {
-    if let listed { return listed }
-    let own = ownServer
-    guard let row, row.state == .running else { return own }
-    guard let own, [.primary, .standby].contains(own.state) else { return StateSpan(.running, .shown, since: row) }
-    return own.meaning(own.state, .presumed(.lastLine))
-  }
-
-  private var ownServer: StateSpan<MemberEnd.Server>? {
-    func presumed(_ state: MemberEnd.Server, _ inference: Basis.Inference) -> StateSpan<MemberEnd.Server> {
-      let line = lastLine ?? history?.spans.last?.latest
-      return StateSpan(state: state, from: line?.at ?? log.lastAt, began: line, basis: .presumed(inference))
-    }
-    if !isLeader, !log.isHeard(member), let loss = lossOfHost {
-      return StateSpan(.unresponsive, .presumed(.others), since: loss)
-    }
-    if let stop = tracks.lastingStackStop(of: member), stop.isPresumed, let line = stop.evidence.last {
-      return StateSpan(.down, .presumed(.others), since: line)
-    }
-    let silence = silences.isLost(member) ? presumed(.unresponsive, .silence) : nil
-    guard let span = history?.spans.last, span.state != .unknown else {
-      return silence ?? (isReplicating ? presumed(.standby, .outdated) : nil)
-    }
-    if span.began?.role != .runtime, silences.mayHaveEndedUnseen(since: span.latest?.at ?? span.from) { return nil }
-    switch span.state {
-    case .down, .unknown:
-      if let exit = span.began, exit.role == .runtime, isHeard(after: exit) || isStartedUnheard(after: exit) {
-        return presumed(.standby, .outdated)
-      }
-      if let failure = span.began, hasStarted(after: failure) { return presumed(.standby, .outdated) }
-      return tracks.leads(member, after: span.from)
-        ? presumed(.primary, .others) : span.meaning(.down, .presumed(.lastLine))
-    case .starting, .resetting, .stopping:
-      return silence == nil
-        ? presumed(span.state == .stopping ? .stopping : .starting, .lastLine) : presumed(.down, .outdated)
-    case .primary where !isLeader && term?.isStandbyLeader != true:
-      // A former primary whose log was cut may have become a standby long ago.
-      if silences.silence(of: member)?.meaning == .cut || tracks.coverage.routine.isSearchResult { return nil }
-      guard outlivesItsTerm else { return silence ?? presumed(.unresponsive, .outdated) }
-      return presumed(.primary, silence != nil || isOutdated(span) ? .outdated : .lastLine)
-    case .primary, .recovery, .promoting:
-      return silence ?? presumed(span.state == .primary ? .primary : .standby, isOutdated(span) ? .outdated : .lastLine)
-    }
-  }
-
-  /// Whether pg_isready shows that the server started after a failure; a successful start logs only to its own file.
-  private func hasStarted(after failure: Occurrence) -> Bool {
-    guard failure.kind == .serverStartFailed, tracks.agents[member]?.isHeard != true,
-      let probe = occurrences.last(.serverProbed, member: member)
-    else { return false }
-    return probe.state == .accepting && probe.source == failure.source && probe.index > failure.index
-  }
-
-  /// Whether the lead has moved, or its agent has been away, since the server was last seen.
-  private func isOutdated(_ span: ServerSpan) -> Bool {
-    let seen = history?.track.shown.last?.to ?? log.firstAt
-    if let term, span.state == .primary, !isLeader, seen < term.from { return true }
-    if let term, span.state == .recovery, isLeader, term.beginning == .implied, lastLine?.at ?? term.from < term.from {
-      return true
-    }
-    guard let agent = tracks.agents[member], agent.isRegular, let lastLine else { return false }
-    let isUnheard = log.lastAt > lastLine.at + agent.pace.expiry
-    if silences.isLongUnseen(member) || isUnheard && silences.hasFallenSilent(member) { return true }
-    // An agent that is heard again after a silence may have been started without its server.
-    return history?.hasServerLog == true && agent.track.shown.last?.from ?? seen > seen
-  }
-
-  /// Whether a primary has logged since another member took over, or was left running by its agent.
-  private var outlivesItsTerm: Bool {
-    guard let term else { return false }
-    let isFormer = tracks.leadership.terms.dropLast().last?.member == member
-    // Its server may log until the next heartbeat is due.
-    let late = isFormer ? term.lateHeartbeat?.advanced(bySeconds: tracks.timing.round) : nil
-    let hasLoggedSince = (lastLine?.at.seconds(since: late ?? term.from) ?? 0) > Slack.step
-    if hasLoggedSince, !silences.isLongUnseen(member) { return true }
-    return silences.silence(ofPrimary: member, around: term.from)?.leavesServerRunning == true
-  }
-
-  /// Whether the server has asked another one for WAL, which only a server in recovery does.
-  private var isReplicating: Bool {
-    let last = occurrences.of(.replicationStreaming, .replicationWALMissing, .timelineDiverged, member: member).last
-    return last.map { ($0.statedRole != .upstream && $0.role == .server) || $0.event.cannotFollow } ?? false
-  }
-
   // MARK: - Start
 
   var start: StateSpan<MemberEnd.Start>? {
     if let listed {
       return [.startFailed, .restartFailed].contains(row?.state) ? listed.meaning(.failing, .shown) : nil
     }
-    guard let span = history?.spans.last, ![.primary, .running, .unresponsive, nil].contains(lastServer?.state) else {
+    guard let span = history?.changes.last, ![.primary, .running, .unresponsive, nil].contains(lastServer?.state) else {
       return nil
     }
     if lastServer?.state == .standby {
@@ -143,8 +56,8 @@ extension MemberAtEnd {
   }
 
   /// A server cannot become consistent if neither its upstream nor an archive has the WAL for that.
-  private func lackOfWAL(in start: ServerSpan) -> Occurrence? {
-    guard let last = occurrences.last(.replicationWALMissing, .recoveryRestored, member: member, in: start.window),
+  private func lackOfWAL(in start: ServerChange) -> Occurrence? {
+    guard let last = occurrences.last(.replicationWALMissing, .recoveryRestored, member: member, in: start.untilNext),
       last.kind == .replicationWALMissing, tracks.replication[member]?.lastingStream(after: last.at) == nil
     else { return nil }
     return last
@@ -158,16 +71,14 @@ extension MemberAtEnd {
     guard history?.finalState != .primary, server != .primary, let own = tracks.replication[member] else { return nil }
     if let divergence { return StateSpan(.diverged, .presumed(.lastLine), since: divergence) }
     guard [.standby, .running, nil].contains(server) else { return nil }
-    guard let last = own.track.spans.last else { return streamFromBeforeLog }
+    guard !own.changes.isEmpty else { return streamFromBeforeLog }
+    guard let last = own.currentChange else { return nil }
     if own.isStreamingAtEnd { return last.meaning(.streaming, .presumed(.lastLine)) }
     // Without a stream, a standby may still restore WAL from the archive.
     if let file = occurrences.last(.recoveryRestored, member: member), file.index >= last.latest?.index ?? 0 {
       return StateSpan(.restoring, .presumed(.lastLine), since: file)
     }
-    guard last.state == .broken, !silences.mayStreamUnseen(member, since: last.latest?.at ?? last.from) else {
-      return nil
-    }
-    return last.meaning(.broken, .presumed(.lastLine))
+    return last.state == .broken ? last.meaning(.broken, .presumed(.lastLine)) : nil
   }
 
   /// A stream that began before the log, presumed from heartbeats if the leader has not changed.
@@ -176,7 +87,7 @@ extension MemberAtEnd {
   private var streamFromBeforeLog: StateSpan<MemberEnd.Replication>? {
     guard let beats = tracks.agents[member]?.heartbeats, let first = beats.first, let last = beats.last,
       last.index > occurrences.last(.candidateRefused, member: member)?.index ?? -1,
-      term.map({ $0.ended == nil && $0.from <= first.at }) ?? true, history?.spans.map(\.state) == [.recovery],
+      term.map({ $0.ended == nil && $0.from <= first.at }) ?? true, history?.changes.map(\.state) == [.recovery],
       !conditions.followsWithoutProof(member), row?.state != .running
     else { return nil }
     return StateSpan(.streaming, .presumed(.heartbeats), since: first)
@@ -191,7 +102,7 @@ extension MemberAtEnd {
       default: true
       }
     }
-    guard let reported = reported ?? rivalPromotion, !silences.mayHaveEndedUnseen(since: reported.at),
+    guard let reported = reported ?? rivalPromotion, tracks.coverage.isComplete(since: reported.at),
       !conditions.isListedAsHealthy(member, after: reported)
     else { return nil }
     let healed = occurrences.last(.rewindSucceeded, .cloneSucceeded, member: member)
@@ -216,6 +127,7 @@ extension MemberAtEnd {
 
   var agent: StateSpan<MemberEnd.Agent>? {
     guard listed == nil, let own = tracks.agents[member] else { return nil }
+    if case .gap(let gap) = own.track.end, gap.before != nil, !gap.isCovered { return silentAgent }
     let exit = occurrences.of(.runtimeExited, .agentStopping, member: member).last { !$0.isAgentKilled }
     if let exit, own.signs.last(where: { $0.kind != .agentStopping })?.index ?? -1 < exit.index,
       exit.kind == .agentStopping || exit.isOfAgentUnit || !isHeard(after: exit), !isStartedUnheard(after: exit)
@@ -224,7 +136,7 @@ extension MemberAtEnd {
     }
     // Patroni does not log its own end, and after that of the whole stack no later line shows its silence.
     if let stop = tracks.lastingStackStop(of: member), let line = stop.evidence.last {
-      let down = history?.spans.last.flatMap {
+      let down = history?.changes.last.flatMap {
         $0.state == .down ? $0.meaning(MemberEnd.Agent.stopped, .presumed(.others)) : nil
       }
       return down ?? StateSpan(.stopped, .presumed(.others), since: line)
@@ -233,16 +145,27 @@ extension MemberAtEnd {
     guard let last = own.signs.last else { return nil }
     if hasGivenUp, history?.finalState == .unknown { return StateSpan(.stopped, .presumed(.lastLine), since: last) }
     if let round = conditions.failingRounds(of: member) { return StateSpan(.failing, .shown, since: round) }
-    return silences.hasFallenSilent(member) ? StateSpan(.silent, .presumed(.silence), since: last) : nil
+    return silentAgent
+  }
+
+  private var silentAgent: StateSpan<MemberEnd.Agent>? {
+    guard let silence = silences.silence(of: member), silence.meaning != .cut else { return nil }
+    return StateSpan(.silent, .presumed(.silence), since: silence.last)
   }
 
   /// Whether it has logged since its container ended, and so runs again although the lines of its start are missing.
-  private func isHeard(after exit: Occurrence) -> Bool {
+  func isHeard(after exit: Occurrence) -> Bool {
     if let lastLine, lastLine.hasTime, lastLine.event.cannotFollow, lastLine.at > exit.at + RuntimeTime.stopGrace {
       return true
     }
     // An agent that logs every round reports the state of its server itself.
     if let agent = tracks.agents[member], agent.logsRounds, agent.signs.last?.index ?? -1 > exit.index { return false }
+    if exit.kind == .runtimeExited, tracks.agents[member]?.isHeard != true,
+      let start = occurrences.last(.serverStarting, member: member),
+      start.hasOwnTime, start.at > exit.latest
+    {
+      return true
+    }
     // A host goes on logging after the end of one unit, but a stopped container logs nothing.
     guard exit.kind == .runtimeExited, exit.event.unit == nil, exit.reason != .unit,
       let source = log.directory.source(of: member),
@@ -253,7 +176,7 @@ extension MemberAtEnd {
   }
 
   /// Whether the service manager has started an agent again whose own lines go to another log.
-  private func isStartedUnheard(after exit: Occurrence) -> Bool {
+  func isStartedUnheard(after exit: Occurrence) -> Bool {
     guard tracks.agents[member]?.isHeard != true else { return false }
     let last = occurrences.of(.runtimeStateChanged, .runtimeExited, member: member).last(where: \.isOfAgentUnit)
     guard let last else { return false }
@@ -279,10 +202,10 @@ extension MemberAtEnd {
 extension Conditions {
   /// Whether a standby's last two runs ended in a failure of replay, and the present one has not outlasted them yet.
   public func keepsFailingInRedo(_ name: String) -> Bool {
-    guard let spans = tracks.servers[name]?.spans, let run = spans.last, run.state == .recovery else { return false }
+    guard let spans = tracks.servers[name]?.changes, let run = spans.last, run.state == .recovery else { return false }
     let recent = spans.within(Window(from: run.from - Horizon.recent, to: nil))
     let failed = recent.adjacentPairs().filter { $0.0.state == .recovery }.suffix(2)
     guard failed.count == 2, failed.allSatisfy({ $0.1.began?.kind == .serverStartFailed }) else { return false }
-    return log.lastAt.seconds(since: run.from) < (failed.last?.0.window.seconds ?? 0) + Slack.report
+    return log.lastAt.seconds(since: run.from) < (failed.last?.0.untilNext.seconds ?? 0) + Slack.report
   }
 }

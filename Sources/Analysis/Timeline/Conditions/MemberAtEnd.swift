@@ -25,7 +25,7 @@ public struct MemberAtEnd: ReadsConditions {
     let last = occurrences.last(.replicationWALMissing, .serverReady, .cloneStarted, .cloneSucceeded, member: member)
     guard let last, last.event.cannotFollow, !tracks.isOvercome(last) else { return false }
     return tracks.replication[member]?.lastingStream(after: last.at + Slack.tick) == nil
-      && !silences.mayHaveEndedUnseen(since: last.at)
+      && tracks.coverage.isComplete(since: last.at)
   }
 
   public var isStreamRefused: Bool { !streamRefusals.isEmpty }
@@ -60,8 +60,8 @@ public struct MemberAtEnd: ReadsConditions {
   public func startFailure(in condition: MemberCondition) -> StartFailure {
     if isPausedForSettings { return .environment }
     guard condition == .startFailed else { return .none }
-    let ran = tracks.servers[member]?.spans.last { [.recovery, .primary].contains($0.state) }
-    let since = Window(from: ran?.to ?? ran?.from ?? Window.always.from, to: nil)
+    let ran = tracks.servers[member]?.changes.last { [.recovery, .primary].contains($0.state) }
+    let since = Window(from: ran?.nextAt ?? ran?.from ?? Window.always.from, to: nil)
     let reasons = Set(occurrences.of(.serverStartFailed, member: member, in: since).compactMap(\.reason))
     if !reasons.isDisjoint(with: [.checkpoint, .backup]) { return .data }
     let isSetting = occurrences.of(.faultConfiguration, member: member, in: since).contains { $0.role == .server }

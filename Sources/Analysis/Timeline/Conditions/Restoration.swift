@@ -19,7 +19,7 @@ extension Conditions {
     guard let last = log.occurrences.last(.rewindImpossible, .timelineOfLeader, member: member, in: window) else {
       return false
     }
-    let leaderStart = tracks.leadership.terms.last.flatMap { tracks.servers[$0.member]?.writableSpans.last?.from }
+    let leaderStart = tracks.leadership.terms.last.flatMap { tracks.servers[$0.member]?.openings.last?.from }
     return last.kind == .rewindImpossible && last.at > leaderStart ?? log.firstAt
       && log.lastAt < last.at + tracks.timing.ttl
   }
@@ -34,7 +34,7 @@ extension Conditions {
   public func restoration(of member: String, after instant: Instant, isDoubted: Bool = false) -> Instant? {
     let stream = tracks.replication[member]?.lastingStream(after: instant)
     let leads =
-      tracks.servers[member]?.writableSpans.first(after: instant)?.from
+      tracks.servers[member]?.openings.first(after: instant)?.from
       ?? tracks.leadership.terms.first { $0.member == member && $0.from > instant }?.from
     let later = Window(from: instant, to: nil)
     let listed = log.occurrences.last(.clusterMemberListed, member: member, in: later).flatMap {
@@ -48,7 +48,7 @@ extension Conditions {
       return tracks.agents[member]?.heartbeats.first { $0.at > end.at && $0.statedRole == .replica }?.at
     }
     guard !showsReplication(of: member, in: later) else { return nil }
-    if tracks.replication[member]?.track.last == .broken,
+    if tracks.replication[member]?.changes.last?.state == .broken,
       log.occurrences.last(.recoveryRestored, member: member, in: later) == nil
     {
       return nil

@@ -29,7 +29,7 @@ extension Conditions {
     let others = log.directory.members.filter { $0 != leader && !tracks.leadership.outsiders.contains($0) }
     return others.lazy.compactMap { member -> String? in
       let role = self.log.occurrences.last(.timelineSelected, .replicationStreaming, .serverStarting, member: member)
-      let span = self.tracks.servers[member]?.spans.last
+      let span = self.tracks.servers[member]?.changes.last
       let startedAsPrimary = span?.state == .primary && span?.began?.kind == .serverReady
       if startedAsPrimary || role?.kind == .timelineSelected {
         return "\(member) was promoted, too, while \(leader) is the leader"
@@ -82,7 +82,7 @@ extension Conditions {
       let beats = tracks.agents[member]?.heartbeats ?? []
       let beat =
         beats.upTo(instant).last { $0.statedRole != .leaderless } ?? beats.first { $0.statedRole != .leaderless }
-      return beat?.shows(.standbyCluster) ?? (tracks.servers[member]?.writableSpans.isEmpty == false ? false : nil)
+      return beat?.shows(.standbyCluster) ?? (tracks.servers[member]?.openings.isEmpty == false ? false : nil)
     }
     return Set(signs) == [true]
   }

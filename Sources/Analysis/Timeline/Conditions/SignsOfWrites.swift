@@ -73,9 +73,9 @@ extension Conditions {
       return StateSpan(.work, .presumed(.others), since: read)
     }
     // A primary may step down without a line in its standby's log, so the lock must still be known as its own.
-    guard tracks.lock.shown.last?.latest.map(isRecent) ?? true else { return nil }
+    guard tracks.lock.provenSpans.last?.latest.map(isRecent) ?? true else { return nil }
     let standbys = log.directory.members.filter { $0 != term.member }.compactMap { tracks.replication[$0] }
-    let streams = standbys.filter(\.isStreamingAtEnd).compactMap(\.track.spans.last)
+    let streams = standbys.filter(\.isStreamingAtEnd).compactMap(\.currentChange)
     return streams.first { $0.from >= since }?.meaning(.work, .presumed(.others))
   }
 }

@@ -81,7 +81,7 @@ extension Conditions {
       .rewindStarted, .rewindSucceeded, .cloneStarted, .cloneSucceeded,
     ]
     let lines = log.occurrences.of(kinds, in: Window(from: log.lastAt - Horizon.lately, to: nil))
-    guard let last = lines.last, !silences.mayHaveEndedUnseen(since: last.at), !isRepaired(after: last) else {
+    guard let last = lines.last, tracks.coverage.isComplete(since: last.at), !isRepaired(after: last) else {
       return false
     }
     guard last.isSaidByUpstream else { return last.member == nil && last.event.cannotFollow }

@@ -22,15 +22,16 @@ extension Conditions {
       // A DCS that answers reads may still refuse writes.
       guard refusal == nil else { return true }
       let failure = log.occurrences.last(.dcsUnreachable, .leaderRenewFailed, member: member)
-      if let failure, mayHaveReachedStoreUnseen(member, since: failure.at) { return false }
+      if let failure, !wouldShowRecovery(of: member, from: failure) { return false }
       let answer = log.occurrences.last(.agentLockOwner, member: member)
       return (answer?.index ?? -1) <= (failure?.index ?? -1)
     }
     return (refusal, cutOff, failures.contains { $0.kind == .dcsUnreachable && !$0.isErrorFromStore })
   }
 
-  /// Whether Patroni's `Error communicating with DCS` has stopped, the only sign of recovery without heartbeats.
-  private func mayHaveReachedStoreUnseen(_ member: String, since failure: Instant) -> Bool {
-    tracks.coverage.routine.withoutRounds.contains(member) && log.lastAt > failure + tracks.timing.slowRound
+  /// Whether the log would show a member reaching the DCS again; without heartbeats, its errors only stop.
+  private func wouldShowRecovery(of member: String, from failure: Occurrence) -> Bool {
+    if log.lastAt <= failure.at + tracks.timing.slowRound { return true }
+    return tracks.coverage.isComplete(after: failure) && !tracks.coverage.routine.withoutRounds.contains(member)
   }
 }

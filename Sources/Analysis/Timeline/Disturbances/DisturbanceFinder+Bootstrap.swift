@@ -16,7 +16,7 @@ extension DisturbanceFinder {
 
   /// A term of a member that still holds an old lock and releases it because it has no data.
   private func isWithoutData(_ term: LeaderTerm) -> Bool {
-    release(term) != nil && !tracks.servers.values.contains { !$0.writableSpans.isEmpty }
+    release(term) != nil && !tracks.servers.values.contains { !$0.openings.isEmpty }
   }
 
   private func release(_ term: LeaderTerm) -> Occurrence? {

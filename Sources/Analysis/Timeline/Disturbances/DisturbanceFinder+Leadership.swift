@@ -6,9 +6,9 @@ extension DisturbanceFinder {
     let soon = Window(from: change.acquiredAt, to: change.acquiredAt + tracks.timing.failover)
     let failure = occurrences.last(.promotionFailed, member: change.newPrimary, in: soon)
     let after = Window(from: failure?.at ?? change.acquiredAt - Slack.stamp, to: nil)
-    let spans = tracks.servers[change.newPrimary]?.writableSpans ?? []
+    let spans = tracks.servers[change.newPrimary]?.openings ?? []
     // The new leader's own heartbeat may come before the first line in which other members name it.
-    let isAtWork = spans.last(upTo: change.acquiredAt).map { $0.to == nil && failure == nil } ?? false
+    let isAtWork = spans.last(upTo: change.acquiredAt).map { $0.nextAt == nil && failure == nil } ?? false
     let isBeforeItsLog = changes.isBeforeLog(of: change.newPrimary, change.acquiredAt)
     let writable =
       isBeforeItsLog ? change.acquiredAt : spans.within(after).first?.from ?? (isAtWork ? change.acquiredAt : nil)
@@ -34,7 +34,7 @@ extension DisturbanceFinder {
   /// The leader's server stops being writable although leadership stays where it is.
   func primaryInterruptions(besides changes: [LeadershipChange]) -> [Disturbance] {
     log.directory.members.flatMap { member -> [Disturbance] in
-      let spans = tracks.servers[member]?.spans ?? []
+      let spans = tracks.servers[member]?.changes ?? []
       return spans.indices.dropFirst().compactMap { index in
         let (before, after) = (spans[index - 1], spans[index])
         let leader = leadership.leader(at: after.from)
@@ -62,9 +62,9 @@ extension DisturbanceFinder {
       // The leader of a standby cluster is promoted on purpose, and a standby has only just got the lock.
       guard let member = lock.member, let history = tracks.servers[member], lock.statedRole != .standbyLeader,
         ![.standbyLeader, .replica].contains(tracks.agents[member]?.heartbeats.last(upTo: lock.at)?.statedRole),
-        history.writableSpans.first.map({ $0.from >= lock.at }) ?? true
+        history.openings.first.map({ $0.from >= lock.at }) ?? true
       else { return nil }
-      let back = history.writableSpans.first?.from
+      let back = history.openings.first?.from
       // Without the agent's heartbeats, the server may have been working until shortly before.
       let heard = silences.lateStart(of: member) ?? log.firstAt
       let isWatched = tracks.agents[member]?.logsRounds == true
@@ -73,7 +73,7 @@ extension DisturbanceFinder {
     }
     guard let last = leadership.terms.last else { return anew }
     if let down = leaderFoundDown(last) { return anew + [down] }
-    guard let end = last.ended, end.kind == .leaderReleased, tracks.servers[last.member]?.spans.isEmpty != false
+    guard let end = last.ended, end.kind == .leaderReleased, tracks.servers[last.member]?.changes.isEmpty != false
     else { return anew }
     return anew + [Disturbance(.primaryInterruption, of: last.member, in: Window(from: end.at, to: nil), by: [end])]
   }
@@ -110,23 +110,23 @@ extension DisturbanceFinder {
 
   /// A leader that holds the lock while its server is not running from the first line on.
   private func leaderFoundDown(_ term: LeaderTerm) -> Disturbance? {
-    guard term.beginning == .found, let history = tracks.servers[term.member], let first = history.spans.first,
+    guard term.beginning == .found, let history = tracks.servers[term.member], let first = history.changes.first,
       [.starting, .stopping, .down, .resetting].contains(first.state), let began = first.began,
       !occurrences.contains(.bootstrapStarted, .bootstrapSucceeded, .agentStarted, member: term.member)
     else { return nil }
-    let back = history.writableSpans.first?.from
+    let back = history.openings.first?.from
     guard (back ?? log.lastAt).seconds(since: first.from) >= Horizon.task else { return nil }
     return Disturbance(.primaryInterruption, of: term.member, in: Window(from: first.from, to: back), by: [began])
   }
 
   /// Times in which members read in the DCS that nobody holds the lock, if no other line shows a loss.
   func leaderless(besides found: [Disturbance]) -> [Disturbance] {
-    tracks.lock.spans.compactMap { span in
+    tracks.lock.changes.compactMap { span in
       guard span.state == .free, let first = span.began, let last = span.latest else { return nil }
-      let window = span.window
+      let window = span.untilNext
       let isKnown = found.contains { $0.kind != .client && !$0.affectsOnlyReplica && $0.window.overlaps(window) }
       // A cluster has no leader while it is being started.
-      let isStart = span.to != nil && leadership.terms.within(window).first?.from == leadership.terms.first?.from
+      let isStart = span.nextAt != nil && leadership.terms.within(window).first?.from == leadership.terms.first?.from
       guard last.at.seconds(since: first.at) >= Horizon.task, !isKnown, !isStart, !isCreation(window),
         !isPrimaryAlive(in: window)
       else { return nil }
@@ -149,7 +149,9 @@ extension DisturbanceFinder {
 
   /// Whether a bootstrap that will succeed is under way; it restarts its server before anyone can use it.
   private func isBootstrapping(at instant: Instant) -> Bool {
-    guard let first = tracks.lock.spans.first(where: { $0.state != .free }), first.from > instant else { return false }
+    guard let first = tracks.lock.changes.first(where: { $0.state != .free }), first.from > instant else {
+      return false
+    }
     return occurrences.contains(.bootstrapStarted, in: .upTo(instant)) && occurrences.contains(.bootstrapSucceeded)
   }
 
@@ -162,7 +164,7 @@ extension DisturbanceFinder {
   }
 
   /// A server that is found stopped, or starts again, was lost before that line.
-  private func lossBefore(_ span: ServerSpan, of member: String, since start: Instant) -> Instant {
+  private func lossBefore(_ span: ServerChange, of member: String, since start: Instant) -> Instant {
     guard span.state == .starting || span.state == .down else { return span.from }
     return PrimaryLoss(of: member, before: span.from, after: start, changes: conditions.changes).at
   }
@@ -177,7 +179,7 @@ extension DisturbanceFinder {
     let seen = max(last.at, tracks.lastSeen(term.member) ?? last.at)
     let isWitnessed = (silences.silence(of: term.member)?.meaning ?? .witnessed) == .witnessed
     let isLongSilent = isWitnessed && log.lastAt > seen + agent.pace.silence
-    guard tracks.serverState(of: term.member, at: log.lastAt).isWritable,
+    guard tracks.servers[term.member]?.changes.last?.state == .primary,
       changes.isUnreachableForOthers(term) || isLongSilent, reports.contains(where: { $0.at > seen - Slack.stamp })
     else { return [] }
     return [Disturbance(.primaryInterruption, of: term.member, in: Window(from: loss.at, to: nil), by: loss.evidence)]
@@ -262,20 +264,20 @@ extension DisturbanceFinder {
   func strayPrimaries() -> [Disturbance] {
     log.directory.members.flatMap { member -> [Disturbance] in
       guard let history = tracks.servers[member], !leadership.outsiders.contains(member) else { return [] }
-      return history.writableSpans.compactMap { span in
+      return history.openings.compactMap { span in
         guard let began = span.began, began.kind == .serverReady,
           let beat = leaderBeat(besides: member, in: span, from: began)
         else { return pausedStray(member, in: span) }
-        return Disturbance(.strayPrimary, of: member, in: span.window, by: [began, beat])
+        return Disturbance(.strayPrimary, of: member, in: span.untilNext, by: [began, beat])
       }
     }
   }
 
   /// A primary in a paused cluster that reads another member's name in the lock for longer than a dead leader keeps it.
-  private func pausedStray(_ member: String, in span: ServerSpan) -> Disturbance? {
-    let kept = occurrences.of(.leaderKept, member: member, in: span.window).filter { $0.reason == .paused }
+  private func pausedStray(_ member: String, in span: ServerChange) -> Disturbance? {
+    let kept = occurrences.of(.leaderKept, member: member, in: span.untilNext).filter { $0.reason == .paused }
     guard let first = kept.first, let last = kept.last else { return nil }
-    let window = Window(from: first.at, to: span.to)
+    let window = Window(from: first.at, to: span.nextAt)
     let reads = occurrences.of(.agentLockOwner, member: member, in: Window(from: first.at - Slack.stamp, to: last.at))
     guard let read = reads.last(where: { ($0[.leader].flatMap(log.directory.canonical) ?? member) != member }),
       read.at.seconds(since: first.at) > tracks.timing.ttl,
@@ -286,9 +288,9 @@ extension DisturbanceFinder {
   }
 
   /// A heartbeat of another leader while the member accepted writes without having taken the lock.
-  private func leaderBeat(besides member: String, in span: ServerSpan, from began: Occurrence) -> Occurrence? {
+  private func leaderBeat(besides member: String, in span: ServerChange, from began: Occurrence) -> Occurrence? {
     guard let leader = conditions.writableLeader(at: span.from), leader != member else { return nil }
-    let near = Window(from: span.from - tracks.timing.handover, to: (span.to ?? span.from) + tracks.timing.ttl)
+    let near = Window(from: span.from - tracks.timing.handover, to: (span.nextAt ?? span.from) + tracks.timing.ttl)
     guard !leadership.terms.contains(where: { $0.member == member && near.contains($0.from) }) else { return nil }
     // Without an agent, the leader's checkpoints show that it still runs, and only a former primary is known to be of
     // the same cluster.
@@ -297,7 +299,7 @@ extension DisturbanceFinder {
     let first = occurrences.list(ofMember: member).first?.at ?? span.from
     let isFormer = terms.first?.member == member && terms.last.map { first < $0.from } == true
     let signs = beats.isEmpty && isFormer ? occurrences.of(.serverCheckpoint, member: leader) : beats
-    return signs.within(span.window.widened(bySeconds: Slack.stamp)).first { beat in
+    return signs.within(span.untilNext.widened(bySeconds: Slack.stamp)).first { beat in
       let doubt = tracks.clockDoubt(between: beat, began)
       let leads = beats.isEmpty ? tracks.serverState(of: leader, at: beat.at).isWritable : beat.statedRole == .leader
       return leads && beat.earliest > span.from.advanced(bySeconds: Slack.burst + doubt)

@@ -17,7 +17,13 @@ extension DisturbanceFinder {
         Window(from: max(span.window.from - Slack.step, $0 - tracks.timing.failover), to: $0)
       }
       let awaitsCreation = creation.map { occurrences.contains(.bootstrapSucceeded, in: $0) } ?? false
-      guard !awaitsFirstChecks, !awaitsCreation else { return nil }
+      // `--tail` may have cut off the line of the start, but not the first round of checks.
+      let opening = span.window.to.flatMap { occurrences.first(.proxyServerUp, in: Window(from: $0, to: $0)) }
+      let isBeforeMembers = log.directory.members.compactMap(log.appearance).allSatisfy { $0 > span.window.from }
+      let isFirstRound =
+        opening.map(tracks.proxies.followsFailedFirstRound) == true && isBeforeMembers
+        && !log.showsCluster(before: span.window.from)
+      guard !awaitsFirstChecks, !awaitsCreation, !isFirstRound else { return nil }
       return Disturbance(.routing, in: span.window, by: [span.by])
     }
   }
@@ -152,7 +158,8 @@ extension DisturbanceFinder {
     let waits = poolers.clientsFailed.filter { line in
       guard line.reason == .waitTimeout, let age = line.seconds(.ageSeconds),
         let leader = leadership.leader(at: line.at),
-        let primary = tracks.servers[leader]?.writableSpans.last(upTo: line.at), primary.window.contains(line.at),
+        let primary = tracks.servers[leader]?.openings.last(upTo: line.at),
+        tracks.serverState(of: leader, at: line.at).isWritable,
         primary.from <= max(line.at - age, log.firstAt)
       else { return false }
       let reached = poolers.serverConnected.last(upTo: line.at - age)?.at ?? log.firstAt

@@ -155,7 +155,7 @@ struct DisturbanceFinder: ReadsConditions {
   private func isOpen(_ found: Disturbance) -> Bool {
     if found.kind == .transactionIDsExhausted, let end = found.window.to {
       // Only a client's write shows the end of a wraparound stop, which would otherwise absorb every later incident.
-      let changes = [leadership.terms.last?.from, found.member.flatMap { tracks.servers[$0]?.spans.last?.from }]
+      let changes = [leadership.terms.last?.from, found.member.flatMap { tracks.servers[$0]?.changes.last?.from }]
       if changes.contains(where: { $0 ?? end > end }) { return false }
     }
     guard let end = found.window.to else { return true }

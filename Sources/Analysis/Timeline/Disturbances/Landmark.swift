@@ -52,7 +52,11 @@ package struct LandmarkFinder: ReadsConditions {
   /// Whether a member that was away only learns of a takeover that other lines have shown at its time.
   private func isLateReport(_ promotion: Promotion) -> Bool {
     guard promotion.isReportedByFollower else { return false }
-    let absence = Window(from: promotion.since?.at ?? log.firstAt, to: promotion.line.at - Slack.report)
+    // A standby logs its old timeline for up to a round after the takeover.
+    let absence = Window(
+      from: (promotion.since?.at ?? log.firstAt) - tracks.timing.lateRound,
+      to: promotion.line.at - Slack.report
+    )
     return tracks.leadership.terms.within(absence).contains { $0.beginning != .found && $0.began != promotion.since }
   }
 

@@ -9,9 +9,9 @@ extension ReplicaTrouble {
   /// Recovery that takes minutes, unless the member was just copied and has much WAL to replay.
   var longStarts: [Disturbance] {
     let signs: [EventKind] = [.serverRefusedSession, .agentTaskRunning, .recoveryProgress, .serverReadyReadOnly]
-    return (tracks.servers[member]?.spans ?? []).compactMap { span in
+    return (tracks.servers[member]?.changes ?? []).compactMap { span in
       guard span.state == .starting, !isInitialising, !isLeader(at: span.from), !isBeingBuilt(at: span.from),
-        let last = occurrences.of(signs, member: member, in: span.window).last,
+        let last = occurrences.of(signs, member: member, in: span.untilNext).last,
         last.at.seconds(since: span.from) > Self.longestStart
       else { return nil }
       return trouble(from: span.from, to: recovery(after: span.from), by: span.began, last)

@@ -6,10 +6,10 @@ extension ReplicaTrouble {
   /// From the stop of a replica's server or container until it replicates again.
   var downs: [Disturbance] {
     guard let history = tracks.servers[member] else { return [] }
-    let earlier = [nil] + history.spans.map(Optional.init)
-    return zip(history.spans, earlier).compactMap { span, before in
+    let earlier = [nil] + history.changes.map(Optional.init)
+    return zip(history.changes, earlier).compactMap { span, before in
       // If the log begins with a start, only crash recovery shows that the server had failed.
-      let isUnclean = before == nil && occurrences.contains(.serverCrashRecovery, member: member, in: span.window)
+      let isUnclean = before == nil && occurrences.contains(.serverCrashRecovery, member: member, in: span.untilNext)
       let isRestart = span.state == .starting && (before?.state == .recovery || isUnclean)
       guard span.state == .down || span.state == .resetting || isRestart, let began = span.began,
         !isInitialising, !isLeader(at: span.from), !isOrdered(at: span.from), !isOrderlyRestart(span),
@@ -41,7 +41,10 @@ extension ReplicaTrouble {
     var end = start
     for sign in agent.signs.upTo(start).reversed() {
       guard start.seconds(since: end) < ServerTime.restart else { return nil }
-      if end.seconds(since: sign.at) > agent.pace.silence { return sign }
+      if end.seconds(since: sign.at) > agent.pace.silence {
+        // Where lines were left out, the agent may have gone on.
+        return agent.track.period(at: end - Slack.tick).loggedState == nil ? nil : sign
+      }
       end = sign.at
     }
     return nil
@@ -86,7 +89,7 @@ extension ReplicaTrouble {
   /// Whether the server was shut down cleanly and replicated again within half a minute, as in maintenance.
   ///
   /// This does not apply to a container that stopped: then the whole member was down.
-  private func isOrderlyRestart(_ span: ServerSpan) -> Bool {
+  private func isOrderlyRestart(_ span: ServerChange) -> Bool {
     guard span.state == .down, span.began?.kind == .serverShutDown,
       let back = recovery(after: span.from), back.seconds(since: span.from) <= ServerTime.restart
     else { return false }

@@ -97,7 +97,7 @@ extension ReplicaTrouble {
   var leftBehind: [Disturbance] {
     guard let broken = MemberAtEnd(member, in: conditions).replication, broken.state == .broken,
       let leader = tracks.leadership.terms.last?.member, leader != member,
-      let primary = tracks.servers[leader]?.writableSpans.last, primary.to == nil, primary.from > broken.from,
+      let primary = tracks.servers[leader]?.currentChange, primary.state.isWritable, primary.from > broken.from,
       (tracks.agents[member]?.lastSign(upTo: log.lastAt)?.at ?? primary.from) > primary.from + tracks.timing.ttl
     else { return [] }
     return [trouble(from: primary.from, to: nil, by: broken.began)]

@@ -30,7 +30,7 @@ struct ReplicaTrouble: ReadsConditions {
   /// Whether the member held the lock, or was the last known primary if the log has no leader.
   func isLeader(at instant: Instant) -> Bool {
     guard tracks.leadership.terms.isEmpty else { return tracks.leadership.leader(at: instant) == member }
-    let past = tracks.servers[member]?.spans.within(Window(from: Window.always.from, to: instant))
+    let past = tracks.servers[member]?.changes.within(Window(from: Window.always.from, to: instant))
     return past?.last { [.primary, .recovery].contains($0.state) }?.state == .primary
   }
 
@@ -44,7 +44,7 @@ struct ReplicaTrouble: ReadsConditions {
   /// When the member replicates again, or leads; nil if it never does.
   func recovery(after instant: Instant) -> Instant? {
     let stream = tracks.replication[member]?.lastingStream(after: instant)
-    let leads = tracks.servers[member]?.writableSpans.first(after: instant)?.from
+    let leads = tracks.servers[member]?.openings.first(after: instant)?.from
     if let found = [stream, leads].compactMap({ $0 }).min() { return found }
     guard tracks.servers[member]?.hasServerLog == false, !conditions.showsReplication(of: member) else { return nil }
     return tracks.agents[member]?.heartbeats.first(after: instant)?.at
@@ -70,7 +70,7 @@ struct ReplicaTrouble: ReadsConditions {
     let soon = Window(from: start, to: start + tracks.timing.ttl)
     let isStandby = tracks.leadership.terms.last(upTo: start)?.isStandbyLeader == true
     guard isLeaderUnchanged(in: span), history.state(at: start).isWritable || isStandby,
-      history.spans.within(span).allSatisfy(\.state.isWritable), let agent = tracks.agents[leader]
+      history.changes.within(span).allSatisfy(\.state.isWritable), let agent = tracks.agents[leader]
     else { return false }
     return agent.heartbeats.within(soon).contains { beat in
       let age = beat.at.seconds(since: start)

@@ -10,9 +10,8 @@ struct ClusterReader: ReadsConditions {
 
   func cluster() -> Cluster {
     let identity = log.occurrences.last(.clusterListed)
-    let scope = log.occurrences.of(.operatorCommand, .clusterListed).compactMap { $0[.scope] }.first
     return Cluster(
-      name: scope ?? log.configuration.scope,
+      name: tracks.scope ?? log.configuration.scope,
       systemIdentifier: identity?[.systemID],
       dcs: store ?? tracks.store.nameByAgents ?? tracks.store.nameByLosses,
       members: log.directory.members.filter { Unnamed.name($0) != nil }.map(member),
@@ -24,17 +23,19 @@ struct ClusterReader: ReadsConditions {
   }
 
   private var primaryAtEnd: String? {
-    guard let term = tracks.leadership.terms.last, let member = Unnamed.name(term.member),
-      !silences.isLongUnseen(member)
-    else { return nil }
+    guard let term = tracks.leadership.terms.last, let member = Unnamed.name(term.member) else { return nil }
+    let end = conditions.end(of: member)
+    guard end.state != .unreachable, end.server?.basis != .presumed(.outdated) || end.lock == .renewed else {
+      return nil
+    }
     guard let history = tracks.servers[member], history.hasServerLog else {
-      guard term.ended == nil, conditions.end(of: member).state != .stopped else { return nil }
+      guard term.ended == nil, end.state != .stopped else { return nil }
       // The holder that other members last read is valid only until the lock expires.
-      let age = tracks.lock.shown.last?.to.map { log.lastAt.seconds(since: $0) } ?? 0
+      let age = tracks.lock.provenSpans.last?.to.map { log.lastAt.seconds(since: $0) } ?? 0
       let isCurrent = age <= tracks.timing.failover || conditions.listing?.leader == member
       return log.isHeard(member) || (!tracks.isLockFree && isCurrent) ? member : nil
     }
-    return history.finalState.isWritable ? member : nil
+    return history.finalState.isWritable || end.server?.value == .primary ? member : nil
   }
 
   private var timelineAtStart: Int? {
@@ -82,7 +83,7 @@ struct ClusterReader: ReadsConditions {
 
   private func roleAtEnd(of name: String) -> MemberRole {
     let listed = log.occurrences.last(.clusterMemberListed, member: name)
-    let changed = tracks.servers[name]?.spans.last?.from ?? log.firstAt
+    let changed = tracks.servers[name]?.changes.last?.from ?? log.firstAt
     if let listed, listed.at >= changed, let role = MemberRole(rawValue: listed[.role] ?? "") { return role }
     guard let term = tracks.leadership.terms.last else { return .unknown }
     if term.member == name {

@@ -17,7 +17,7 @@ extension Observations {
     if conditions.isStandbyClusterAtWork || conditions.isStandbyCluster(at: log.lastAt) {
       end.kind = .standby(
         isReplicating: conditions.isStandbyClusterAtWork,
-        hadWrites: !tracks.servers.values.allSatisfy(\.writableSpans.isEmpty)
+        hadWrites: !tracks.servers.values.allSatisfy(\.openings.isEmpty)
       )
     }
     return end

@@ -98,10 +98,15 @@ extension Observations {
   /// The spans in which writes work: while clients succeed, or, without clients, while a primary is shown.
   private func work(in writes: WritesTrack) -> [Span] {
     let (successes, pause) = (tracks.clients.writesSucceeded, tracks.clients.longestPause)
-    let track = Track(successes, lifetime: { _ in .bridges(pause) }, claim: { _ in .found(Writes.work) })
+    let track = Track(
+      successes,
+      in: tracks.coverage.reach,
+      lifetime: { _ in .bridges(pause) },
+      claim: { _ in .found(Writes.work) }
+    )
     let ending = spans(of: writes.atEnd == .work ? writes.last : nil, named: \.rawValue)
     let primaries = log.directory.members.filter { !tracks.leadership.outsiders.contains($0) }.flatMap { member in
-      (tracks.servers[member]?.track.shown ?? []).filter { span in
+      (tracks.servers[member]?.track.provenSpans ?? []).filter { span in
         span.state.isWritable && !tracks.clients.hasLines(in: span.window)
           && (writes.last != nil || span.to ?? log.lastAt < log.lastAt - tracks.timing.ttl)
       }
@@ -134,7 +139,7 @@ extension Observations {
 
   private func spans<State>(of track: Track<State>?, but hidden: State? = nil, named name: (State) -> String?) -> [Span]
   {
-    (track?.shown ?? []).filter { $0.state != hidden }.flatMap { spans(of: $0, named: name) }
+    (track?.provenSpans ?? []).filter { $0.state != hidden }.flatMap { spans(of: $0, named: name) }
   }
 
   /// The spans of a value in a window, less the gaps of the log; none if only lines without a time show the value.

@@ -77,12 +77,11 @@ struct LossWitnesses: ReadsSilences {
     return wasLeader && (tracks.leadership.terms.last?.member != member || tracks.isLockFree || isLeaderless)
   }
 
-  /// Whether the loss is recent or requests still fail at the end; a search result may lack the member's return.
-  var isStillUnreachable: Bool {
-    guard isReportedUnreachable else { return false }
-    let lately = Window(from: log.lastAt - tracks.timing.failover, to: nil)
+  /// Whether others fail to reach the member in the last round of the log, and after its last sign of life.
+  var isUnreachableAtEnd: Bool {
+    let lastRound = Window(from: max(seenAt, log.lastAt - tracks.timing.lateRound), to: nil)
     let failure = Sign(.candidatePeerUnreachable, .faultNameUnresolved, .replicationConnectFailed, if: namesMember)
-    return lately.contains(seenAt) || occurrences.first(failure, member: nil, in: lately) != nil
+    return occurrences.first(failure, member: nil, in: lastRound) != nil
   }
 
   /// Whether something broke as it would at the member's loss, or the member's server went on without the agent.

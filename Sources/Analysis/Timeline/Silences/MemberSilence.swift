@@ -25,7 +25,7 @@ public struct MemberSilence {
   /// Whether the agent was dead, not frozen; nil if no line shows it.
   public let isDead: Bool?
 
-  /// Whether the same server ran on afterwards; a member that was killed in its silence starts ofNewStart.
+  /// Whether the same server ran on afterwards; a member that was killed in its silence starts anew.
   public var hasResumed = false
 
   /// The agent's end if the log shows it, else its last line.
@@ -50,11 +50,11 @@ private struct SilenceReader: ReadsTracks {
   private var occurrences: Occurrences { log.occurrences }
 
   func silence(around instant: Instant) -> MemberSilence? {
-    guard tracks.serverState(of: member, at: instant).isWritable else { return nil }
-    if let span = agent.track.spans.last, span.state == .detached, span.began?.kind == .agentStopping {
+    guard tracks.servers[member]?.changes.last(upTo: instant)?.state == .primary else { return nil }
+    if let span = agent.lastChange, span.state == .detached, span.began?.kind == .agentStopping {
       guard span.from <= instant else { return nil }
       return MemberSilence(
-        window: span.window,
+        window: span.untilNext,
         extent: .agentOnly,
         killed: nil,
         lifeSign: nil,
@@ -158,7 +158,7 @@ private struct SilenceReader: ReadsTracks {
   private func isOwnFileHeard(in silence: Window) -> Bool {
     let own = occurrences.list(ofMember: member).upTo(silence.from).last { $0.role == .server && $0.hasOwnTime }
     guard let source = own?.source, source != agent.signs.last?.source, log.sources[source]?.framing == .plain,
-      tracks.servers[member]?.spans.after(silence.from).isEmpty == true
+      tracks.servers[member]?.changes.after(silence.from).isEmpty == true
     else { return false }
     let overdue = Window(from: silence.from + agent.pace.overdue, to: silence.to)
     return !tracks.coverage.times(of: source).within(overdue).isEmpty

@@ -14,7 +14,7 @@ extension Silences {
       return before == nil || agent.firstRound(after: hole.from).map { $0[.leader] != before } ?? true
     }
     if hidesChange == true { return false }
-    guard let silence = silence(of: member), agent.track.last == .running else { return true }
+    guard let silence = silence(of: member), agent.lastChange?.state == .running else { return true }
     // A standby whose loss is confirmed has nothing more to log, but a primary may keep running after its log ends.
     let isLostStandby = silence.meaning == .witnessed && tracks.leadership.leader(at: silence.last.at) != member
     return isLostStandby || silence.last.at + agent.pace.overdue >= (window.to ?? log.lastAt)
@@ -32,22 +32,6 @@ extension Silences {
     let hasAllRounds =
       tracks.coverage.routine.withoutRounds.isEmpty && tracks.agents.values.contains(where: \.logsRounds)
     return tracks.coverage.routine.isSelection && !isExcerpt && !hasAllRounds
-  }
-
-  /// Why the log does not show a member at work up to its end, as a clause; nil if it does, or has no line of it.
-  package func missingRounds(of member: MemberEnd) -> String? {
-    guard let agent = tracks.agents[member.name] else { return nil }
-    if tracks.coverage.routine.isSearchResult, log.occurrences.contains(.agentHeartbeat), agent.isHeard,
-      agent.heartbeats.isEmpty
-    {
-      return "the heartbeats of \(member.name) were filtered out of the log"
-    }
-    if member.probedAt != nil { return "the logs of \(tracks.agentName) and PostgreSQL on \(member.name) are missing" }
-    // A file that was copied early and that of a frozen standby end alike.
-    guard member.part == .follower, agent.logsRounds, agent.pace.isObserved, let silence = silence(of: member.name),
-      silence.meaning == .cut, !LossWitnesses(of: member.name, after: silence.last, in: self).showAgentAlive
-    else { return nil }
-    return "the log of \(member.name) ends at \(silence.last.at.timeOfDay)"
   }
 
   /// Whether `covers` holds for every member that has a log.
@@ -90,21 +74,6 @@ extension Silences {
       !tracks.coverage.silences(of: source).isEmpty || silence(of: member) != nil
       || tracks.agents[member]?.heartbeats.isEmpty == false
     return tracks.coverage.routine.withoutRounds.contains(member) && hasPause ? .routine : nil
-  }
-
-  /// Whether a standby may be streaming again: it logs every failed attempt, and its errors stop in an incomplete log.
-  package func mayStreamUnseen(_ member: String, since complaint: Instant) -> Bool {
-    if mayHaveEndedUnseen(since: complaint) { return true }
-    guard tracks.coverage.routine.withoutRounds.contains(member),
-      let last = log.occurrences.last(of: member, where: \.isWrittenByMember)
-    else { return false }
-    return last.at > complaint + tracks.timing.ttl
-  }
-
-  /// Whether lines that would end a state that was last shown at this instant may have been filtered or cut out.
-  func mayHaveEndedUnseen(since instant: Instant) -> Bool {
-    tracks.coverage.routine.isSearchResult && log.lastAt > instant + tracks.timing.ttl
-      || tracks.coverage.hasCut(in: Window(from: instant + Slack.tick, to: nil))
   }
 
   /// Whether there are so few events that the reader may be asking about any of them.

@@ -3,12 +3,14 @@ package import Model
 /// The time from the last line of a member's agent to the end of the log, if a round was due in it.
 package struct Silence {
   package enum Meaning {
-    /// The lines are missing: the member is known to have lived on, its file has ended, or it logs no rounds.
+    /// The lines are missing: the member is known to have lived on, its lines were cut off, or it logs no rounds.
     case cut
     /// The leader or a client fell silent at the same time, and no program reports a loss: probably the end of a copy.
     case shared
-    /// Nothing tells whether the member has ended, or only its log.
+    /// The member may be waiting for the DCS, as the others are, or for its lock to expire.
     case unexplained
+    /// Its log is complete, and the cluster has gone on or stopped without another line from it.
+    case outlasted
     /// Another source confirms the loss of the member.
     case witnessed
   }
@@ -16,57 +18,80 @@ package struct Silence {
   package let meaning: Meaning
   /// The agent's last line.
   package let last: Occurrence
+
+  var showsLoss: Bool { meaning == .outlasted || meaning == .witnessed }
 }
 
 /// The one place that says what the end of a source's lines means.
 extension Silences {
   /// Nil while the member's agent is heard, and if it never was.
   package func silence(of member: String) -> Silence? {
+    guard let silence = witnessedSilence(of: member) else { return nil }
+    guard silence.meaning == .unexplained, hasClusterOutlasted(member, after: silence.last) else { return silence }
+    return Silence(meaning: .outlasted, last: silence.last)
+  }
+
+  /// The silence as far as the input's coverage and the reports of other programs explain it.
+  private func witnessedSilence(of member: String) -> Silence? {
     guard let agent = tracks.agents[member], let last = agent.signs.last, isOverdue(member, agent, after: last) else {
       return nil
     }
+    return Silence(meaning: meaning(ofSilenceOf: member, agent, after: last), last: last)
+  }
+
+  private func meaning(ofSilenceOf member: String, _ agent: AgentHistory, after last: Occurrence) -> Silence.Meaning {
     let witnesses = LossWitnesses(of: member, after: last, in: self)
-    let isShared = agent.logsRounds && endsWithOthers(member, at: last.at)
-    let meaning: Silence.Meaning =
-      if tracks.coverage.routine.isSearchResult {
-        witnesses.isStillUnreachable ? .witnessed : .cut
-      } else if !agent.logsRounds {
-        witnesses.isReportedUnreachable ? .witnessed : .cut
-      } else if witnesses.showAgentAlive {
-        .cut
-      } else if isShared, !witnesses.isReportedUnreachable, tracks.leads(member, after: last.at + Slack.report) {
-        .shared
-      } else if witnesses.isReportedUnreachable || witnesses.hasSymptomsOfLoss {
-        .witnessed
-      } else if tracks.coverage.silence(after: last) <= Slack.stamp, !witnesses.mayBeLostWithLockUnexpired {
-        .cut
-      } else {
-        isShared ? .shared : .unexplained
-      }
-    return Silence(meaning: meaning, last: last)
+    let routine = tracks.coverage.routine
+    let mayLackReturn = routine.isSearchResult || routine.isSelection || tracks.coverage.isBlock(last.source)
+    if mayLackReturn { return witnesses.isUnreachableAtEnd ? .witnessed : .cut }
+    guard agent.logsRounds else { return witnesses.isReportedUnreachable ? .witnessed : .cut }
+    if witnesses.showAgentAlive { return .cut }
+    if witnesses.isReportedUnreachable { return .witnessed }
+    let isShared = endsWithOthers(member, at: last.at)
+    if isShared, tracks.leads(member, after: last.at + Slack.report) { return .shared }
+    if witnesses.hasSymptomsOfLoss { return .witnessed }
+    let hasFileEnded = tracks.coverage.silence(after: last) <= Slack.stamp
+    if hasFileEnded, !witnesses.mayBeLostWithLockUnexpired { return .cut }
+    return isShared ? .shared : .unexplained
+  }
+
+  /// Whether the others have gone on without a standby, or have all stopped like their leader.
+  private func hasClusterOutlasted(_ member: String, after last: Occurrence) -> Bool {
+    let leader: String? = tracks.leadership.terms.last?.member
+    guard member != leader else { return haveAllStopped(besides: member) }
+    // While the DCS does not answer, no agent ends its round.
+    let pace: Timing.Pace = tracks.timing.pace(of: member)
+    let leadersRound: Occurrence? = leader.flatMap { tracks.agents[$0]?.firstRound(after: last.at + pace.round) }
+    return leadersRound != nil || log.lastAt > last.at + pace.expiry
+  }
+
+  /// Whether all other members have stopped, and no client has written since this one's last line.
+  func haveAllStopped(besides member: String) -> Bool {
+    let others: [String] = log.directory.members.filter { $0 != member }
+    let since = Window(from: tracks.lastSeen(member) ?? log.firstAt, to: nil)
+    guard !others.isEmpty, tracks.clients.writesSucceeded.within(since).isEmpty else { return false }
+    return others.allSatisfy { other in
+      tracks.agents[other]?.track.end.loggedState == .stopped || tracks.lastingStackStop(of: other) != nil
+        || witnessedSilence(of: other)?.meaning == .witnessed
+    }
   }
 
   /// Whether the member's agent has stopped logging, and not only as far as the lines were saved.
   package func hasFallenSilent(_ member: String) -> Bool { silence(of: member).map { $0.meaning != .cut } ?? false }
 
-  /// Whether agent and server have long been silent, and another source confirms the loss.
-  func isLost(_ member: String) -> Bool { isLongUnseen(member) && silence(of: member)?.meaning == .witnessed }
-
-  /// Whether the last sign of a member with regular lines is too old to tell of the end of the log.
-  func isLongUnseen(_ member: String) -> Bool {
-    guard let pace = tracks.agents[member]?.pace, pace.isObserved, let seen = tracks.lastSeen(member) else {
-      return false
-    }
-    let last = max(seen, log.occurrences.last(.clusterMemberListed, member: member)?.at ?? seen)
-    // A renewal that is inferred from other members' lines is dated one `ttl` before those lines, so allow for that.
-    let isLastSignRenewal = tracks.lastRenewal(by: member, upTo: log.lastAt) == last
-    return log.lastAt.seconds(since: last) > pace.absence + (isLastSignRenewal ? tracks.timing.ttl : 0)
+  /// Whether the server's track ends in a gap of several rounds, and another source confirms the member's loss.
+  func isLost(_ member: String) -> Bool {
+    guard let pace = tracks.agents[member]?.pace, pace.isObserved,
+      case .gap(let gap) = tracks.servers[member]?.track.end
+    else { return false }
+    let heard: Instant = max(gap.window.from, tracks.lastSeen(member) ?? gap.window.from)
+    return log.lastAt > heard + pace.absence && silence(of: member)?.meaning == .witnessed
   }
 
   /// Where the log of a member that was not lost is cut off; nil if the log is complete.
   package func earlyEnd(of member: String) -> Instant? {
     guard let silence = silence(of: member), [.cut, .shared].contains(silence.meaning),
-      tracks.agents[member]?.track.last == .running,
+      tracks.agents[member]?.lastChange?.state == .running,
       tracks.agents[member]?.logsRounds == true || tracks.coverage.isApart(silence.last.source)
     else { return nil }
     return tracks.coverage.earlyEnd(of: silence.last.source)
@@ -86,7 +111,7 @@ extension Silences {
 
   /// A running Patroni follows `database system is shut down` with `Postgresql is not running.` in its next round.
   private func hasMissedShutdown(_ member: String, after last: Occurrence) -> Bool {
-    guard let shutdown = tracks.servers[member]?.spans.last?.began, shutdown.kind == .serverShutDown,
+    guard let shutdown = tracks.servers[member]?.changes.last?.began, shutdown.kind == .serverShutDown,
       shutdown.source == last.source, shutdown.at > last.at
     else { return false }
     return log.lastAt > shutdown.at + tracks.timing.pace(of: member).round + Slack.step
@@ -122,7 +147,7 @@ extension Silences {
     guard let leader = tracks.leadership.terms.last?.member, leader != member else {
       return tracks.agents.contains { $0.key != member && hasStopped($0.value.signs.last) }
     }
-    return silence(of: leader).map { $0.meaning != .witnessed } ?? false
+    return witnessedSilence(of: leader).map { $0.meaning != .witnessed } ?? false
   }
 
   /// Whether a line names the member, or nobody.

@@ -12,13 +12,21 @@ public struct AgentHistory: Sendable {
   let logsRounds: Bool
   public let pace: Timing.Pace
   public let track: Track<AgentState>
+  let lastChange: StateChange<AgentState>?
 
   init(of member: String, in occurrences: Occurrences, timing: Timing, coverage: LogCoverage) {
     pace = timing.pace(of: member)
     signs = occurrences.list(ofMember: member).filter { $0.role == .agent }
     let (logEnd, silence) = (coverage.end(of: signs.last), pace.silence)
     let lines = occurrences.list(ofMember: member)
-    track = Track(lines, lifetime: { $0 == .running ? .bridges(silence) : .lasts(until: logEnd) }, claim: Claim.of)
+    let reach = coverage.reach(of: signs.last?.source)
+    track = Track(
+      lines,
+      in: reach,
+      lifetime: { $0 == .running ? .bridges(silence) : .lasts(until: logEnd) },
+      claim: Claim.of
+    )
+    lastChange = track.changes.last
     heartbeats = signs.filter { $0.kind == .agentHeartbeat }
     starts = zip(signs, signs.dropFirst() + signs.suffix(1)).filter(Self.isStart).map(\.0)
     let isPatroni = signs.last?.component.name == ClusterManager.patroni.component

@@ -35,10 +35,9 @@ public final class ClusterTracks: Sendable {
   init(_ log: IdentifiedLog) {
     self.log = log
     let (occurrences, directory, sources, contents) = (log.occurrences, log.directory, log.sources, log.contents)
-    let whole = log.firstAt...max(log.firstAt, log.lastAt)
-    let routine = RoutineLines(occurrences, whole: whole)
-    let timing = Timing(occurrences, routine: routine, configured: log.configuration)
-    self.timing = timing
+    let coverage = LogCoverage(log)
+    let timing = coverage.timing
+    (self.coverage, self.timing) = (coverage, timing)
     startup = Window(firstStartIn: occurrences, sources: sources)
     proxies = ProxyHistory(
       occurrences,
@@ -48,11 +47,8 @@ public final class ClusterTracks: Sendable {
       undatedChange: log.routeChanges.last
     )
     promotions = Promotion.all(in: occurrences, directory: directory)
-    let chronology = log.chronology
-    let witnesses = LeadWitnesses(occurrences, directory, proxies, chronology.clocks, timing, routine)
+    let witnesses = LeadWitnesses(occurrences, directory, proxies, timing, coverage.routine)
     leadership = Leadership(witnesses, promotions: promotions, from: log.firstAt)
-    let coverage = LogCoverage(chronology, contents, sources: sources, routine: routine, timing: timing, whole: whole)
-    self.coverage = coverage
     agents = Self.each(directory) { AgentHistory(of: $0, in: occurrences, timing: timing, coverage: coverage) }
     servers = agents.reduce(into: [:]) { servers, entry in
       let (member, agent) = entry
@@ -60,8 +56,8 @@ public final class ClusterTracks: Sendable {
     }
     lockReadings = Self.lockReadings(by: agents, occurrences, directory)
     synchrony = Self.each(directory) { Track(synchronyOf: $0, in: occurrences, coverage: coverage) }
-    lock = Track(lockIn: occurrences, directory: directory, timing: timing)
-    maintenance = Track(maintenanceIn: occurrences)
+    lock = Track(lockIn: occurrences, directory: directory, coverage: coverage)
+    maintenance = Track(maintenanceIn: occurrences, coverage: coverage)
     let managers = Set(contents.flatMap(\.managers))
     manager = ClusterManager(components: managers)
     // Only Patroni needs a DCS.
@@ -92,7 +88,7 @@ public final class ClusterTracks: Sendable {
     Dictionary(uniqueKeysWithValues: directory.members.map { ($0, make($0)) })
   }
 
-  /// The state of a member's server at an instant.
+  /// The state in which a member's server had last logged at an instant; unknown where its lines are missing.
   public func serverState(of member: String, at instant: Instant) -> ServerState {
     servers[member]?.state(at: instant) ?? .unknown
   }

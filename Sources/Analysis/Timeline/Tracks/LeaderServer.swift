@@ -4,7 +4,7 @@ extension ClusterTracks {
   /// The state of a leader's server, if constant in a window; without its log, the standbys' streams are the evidence.
   package func server(ofLeader leader: String, throughout window: Window) -> MemberEnd.Server? {
     if isLogging(leader), let history = servers[leader] {
-      guard history.state(at: window.from).isWritable, history.spans.within(window).allSatisfy(\.state.isWritable)
+      guard history.state(at: window.from).isWritable, history.changes.within(window).allSatisfy(\.state.isWritable)
       else { return nil }
       let beforeAndAfter = [Window.upTo(window.from - Slack.tick), Window(from: window.from + Slack.tick, to: nil)]
       if beforeAndAfter.allSatisfy({ agents[leader]?.lastLead(in: $0) != nil }) { return .primary }

@@ -97,7 +97,11 @@ extension ClusterTracks {
 
   /// The cluster's name, as the last listing or command has it.
   public var scope: String? {
-    log.occurrences.of(.clusterListed, .clusterMemberListed, .operatorCommand).last { $0[.scope] != nil }?[.scope]
+    let named = log.occurrences.of(.clusterListed, .clusterMemberListed, .operatorCommand).filter { $0[.scope] != nil }
+    // A post may list a standby cluster beside the one with the primary.
+    let primarysRow = log.occurrences.of(.clusterMemberListed).last { $0.statedRole == .leader }
+    let title = primarysRow.flatMap { named.before(index: $0.index + 1).last }
+    return (title ?? named.last)?[.scope]
   }
 
   public var typedCommands: TypedCommands { TypedCommands(log.occurrences.of(.operatorCommand).map(\.text)) }

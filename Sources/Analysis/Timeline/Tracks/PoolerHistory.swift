@@ -75,17 +75,36 @@ public struct PoolerHistory: Sendable {
       } else if occurrence.kind == .poolerStopping {
         result.append((Window(from: occurrence.at, to: nil), occurrence))
       } else if !isRestartOfMember(occurrence, occurrences) {
-        // A start without an earlier end means that the process died, unless its log begins here.
-        let seen = coverage.times(of: occurrence.source)
-        let limit = occurrence.at - Slack.burst
-        let isFirst = contents[occurrence.source]?.poolersFirstLine == occurrence.event.arrival
-        let lastLine = isFirst ? nil : seen[..<seen.partitioningIndex(where: { $0 >= limit })].last
-        let lastWrite = clients.lastWrite(beforeReturnAt: occurrence.at, isRestart: lastLine != nil)
-        guard let earlier = [lastLine, lastWrite].compactMap(\.self).max() else { continue }
-        result.append((Window(from: earlier, to: occurrence.at), occurrence))
+        result += unloggedStop(before: occurrence, clients, coverage, contents).map { [($0, occurrence)] } ?? []
       }
     }
-    return result
+    return result.map {
+      ($0.window.to == nil ? Window(from: $0.window.from, to: work(after: $0.by, occurrences)) : $0.window, $0.by)
+    }
+  }
+
+  /// The time before a start in which a pooler was down without a line about its end; nil if its log begins here.
+  private static func unloggedStop(
+    before start: Occurrence,
+    _ clients: ClientHistory,
+    _ coverage: LogCoverage,
+    _ contents: [SourceContent]
+  ) -> Window? {
+    // An image's entrypoint may print some lines just before the first start.
+    let hasRun =
+      contents[start.source]?.poolersFirstLine != start.event.arrival
+      && coverage.times(of: start.source).first.map { $0 < start.at - Slack.report } == true
+    let lastWrite = clients.lastWrite(beforeReturnAt: start.at, isRestart: hasRun)
+    guard hasRun || lastWrite != nil else { return nil }
+    // An idle pooler logs nothing, so its last line dates the stop only together with a client's last write.
+    let lastLine = hasRun ? coverage.times(of: start.source).last(upTo: start.at - Slack.burst) : nil
+    return Window(from: lastWrite.map { max($0, lastLine ?? $0) } ?? start.at, to: start.at)
+  }
+
+  /// When a stopped pooler connects to a server again; `docker compose logs -f` may leave out the lines of its start.
+  private static func work(after stop: Occurrence, _ occurrences: Occurrences) -> Instant? {
+    let later = Window(from: stop.at + RuntimeTime.stopGrace, to: nil)
+    return occurrences.first(Sign(.poolerServerConnected) { $0.source == stop.source }, member: nil, in: later)?.at
   }
 
   /// Whether the agent in the pooler's container had fallen silent or starts with it, so that the whole member was down.

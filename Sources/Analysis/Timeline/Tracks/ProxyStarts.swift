@@ -58,3 +58,14 @@ extension Event {
   /// Whether the whole proxy ends; a reload stops only the listeners of the old worker.
   fileprivate var endsProxy: Bool { (kind == .proxyStopping || kind == .proxyWorkerDied) && self[.frontend] == nil }
 }
+
+extension ProxyHistory {
+  /// Whether all that a proxy has logged of a backend before a line is a first round of checks, which no server passed.
+  func followsFailedFirstRound(_ line: Occurrence) -> Bool {
+    let earlier = transitions.prefix { $0.by.index < line.index }.filter { $0.backend == line[.backend] }
+    guard let first = earlier.first, let last = earlier.last, !earlier.contains(where: \.isUp) else { return false }
+    let tookSeveralForUp = (first.by.integer(.active) ?? 0) > 0
+    let isOneRound = !last.by.hasTime || last.at <= first.at + Slack.report
+    return tookSeveralForUp && last.by.integer(.active) == 0 && isOneRound
+  }
+}

@@ -29,14 +29,14 @@ extension ClusterTracks {
   }
 
   /// The last line of a start in which redo has made no progress for minutes.
-  public func standstill(of member: String, in span: ServerSpan) -> Occurrence? {
+  public func standstill(of member: String, in span: ServerChange) -> Occurrence? {
     let kinds: [EventKind] = [.serverRefusedSession, .agentTaskRunning, .recoveryProgress]
-    let signs = log.occurrences.of(kinds, member: member, in: span.window)
+    let signs = log.occurrences.of(kinds, member: member, in: span.untilNext)
     // During a long pause of the log, the server may have been up.
     let pauses = zip([span.from] + signs.map(\.at), signs).map { $1.at.seconds(since: $0) }
     let shown = pauses.filter { $0 < Timing.longestRecovery }.reduce(0, +)
     guard let last = signs.last, shown >= Timing.longestRecovery, !isRedoAdvancing(signs) else { return nil }
-    let restored = log.occurrences.of(.recoveryRestored, member: member, in: span.window)
+    let restored = log.occurrences.of(.recoveryRestored, member: member, in: span.untilNext)
     let newest = restored.max { $0.segment ?? "" < $1.segment ?? "" }
     if let newest, last.at.seconds(since: newest.at) < Timing.longestRecovery { return nil }
     return last

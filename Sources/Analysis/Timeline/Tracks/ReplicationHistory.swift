@@ -6,26 +6,42 @@ public struct ReplicationHistory: Sendable {
   /// Spans of streaming, without those that ended within ten seconds.
   public let streams: [Window]
   let track: Track<ReplicationState>
+  /// In time order.
+  let changes: [StateChange<ReplicationState>]
+  /// The last change, if its state holds at the end of the log.
+  let currentChange: StateChange<ReplicationState>?
   /// The lines that show replication broken, in time order.
   let breaks: [Occurrence]
 
   init(of member: String, in occurrences: Occurrences, coverage: LogCoverage) {
     let lines = occurrences.list(ofMember: member)
-    let heardUntil = coverage.end(of: lines.last { $0.role == .server })
-    track = Track(lines, lifetime: { _ in .lasts(until: heardUntil) }, claim: Claim.of)
+    let lastLine = lines.last { $0.role == .server }
+    let heardUntil = coverage.end(of: lastLine)
+    // A standby logs each attempt that fails, so in a filtered log its trouble holds only as long as these go on.
+    let expiring: [ReplicationState] =
+      coverage.routine.withoutRounds.contains(member) ? [.broken, .diverged, .waiting] : []
+    track = Track(
+      lines,
+      in: coverage.reach(of: lastLine?.source),
+      lifetime: { expiring.contains($0) ? .bridges(coverage.timing.ttl) : .lasts(until: heardUntil) },
+      claim: Claim.of
+    )
+    changes = track.changes
+    let hasExpired = track.end.provenState == nil && changes.last.map { expiring.contains($0.state) } == true
+    currentChange = hasExpired || track.end.loggedState == nil ? nil : changes.last
     breaks = lines.filter { line in
       let state = Claim<ReplicationState>.of(line)?.state
       return state == .broken || state == .diverged || state == .idle && line.kind == .runtimeExited
     }
-    streams = Self.lasting(track.spans, logEnd: occurrences.all.last?.at)
+    streams = Self.lasting(changes, logEnd: occurrences.all.last?.at)
   }
 
   /// Omits streams that ended at once, and a recent last stream that retries a failed one on the same timeline.
-  private static func lasting(_ spans: [StateSpan<ReplicationState>], logEnd: Instant?) -> [Window] {
+  private static func lasting(_ spans: [StateChange<ReplicationState>], logEnd: Instant?) -> [Window] {
     var lastFailed = false
     var lastTimeline: String?
     return spans.indices.filter { spans[$0].state == .streaming }.compactMap { index in
-      let (stream, pause) = (spans[index].window, spans[(index + 1)...].prefix { $0.state != .streaming })
+      let (stream, pause) = (spans[index].untilNext, spans[(index + 1)...].prefix { $0.state != .streaming })
       let isShort = stream.seconds.map { $0 < ServerTime.streamTrial } ?? false
       let timeline = spans[index].began?[.timeline]
       let isSameAttempt = exchange(&lastTimeline, with: timeline) == timeline
@@ -41,11 +57,14 @@ public struct ReplicationHistory: Sendable {
   /// When the standby first received WAL after an instant: from a stream that lasted, or from the archive.
   public func lastingStream(after instant: Instant) -> Instant? {
     streams[streams.partitioningIndex { $0.from >= instant }...].first?.from
-      ?? track.spans.last.flatMap { $0.state == .restoring && $0.from >= instant ? $0.from : nil }
+      ?? changes.last.flatMap { $0.state == .restoring && $0.from >= instant ? $0.from : nil }
   }
 
   /// Whether the member streams at the end of the log.
-  public var isStreamingAtEnd: Bool { streams.last.map { $0.to == nil } ?? false }
+  public var isStreamingAtEnd: Bool { currentChange != nil && streams.last.map { $0.to == nil } == true }
+
+  /// Whether the log shows how the standby gets its WAL at the end.
+  package var isKnownAtEnd: Bool { currentChange != nil }
 
   /// The last line in which the standby's server reports a replication failure.
   public var lastBreak: Occurrence? { breaks.last { $0.kind != .runtimeExited } }
@@ -55,10 +74,10 @@ extension ClusterTracks {
   /// The line in which the later primary stopped replicating, and a line that shows the old primary working after it.
   package func unreplicatedLead(before change: LeadershipChange) -> (broken: Occurrence, work: Occurrence)? {
     let (old, new) = (change.oldPrimary, change.newPrimary)
-    let stream = replication[new]?.track.spans.last(upTo: change.faultAt).flatMap {
+    let stream = replication[new]?.changes.last(upTo: change.faultAt).flatMap {
       $0.state == .broken ? $0.began : nil
     }
-    let stop = servers[new]?.spans.last(upTo: change.faultAt).flatMap { $0.state == .down ? $0.began : nil }
+    let stop = servers[new]?.changes.last(upTo: change.faultAt).flatMap { $0.state == .down ? $0.began : nil }
     let end = change.faultEvidence.first.flatMap { $0.member == old && $0.showsWorkUntilLoss ? $0 : nil }
     guard let work = end ?? agents[old]?.lastLead(in: .upTo(change.faultAt)) else { return nil }
     // A standby that is killed logs nothing but its next start.
@@ -72,13 +91,6 @@ extension ClusterTracks {
     let hasNoNewCommit = lastCommit(of: old, replacedAt: change.acquiredAt).map { $0.at <= broken.latest } == true
     let hasStreamed = hasStartedStream(on: new, in: Window(from: change.faultAt, to: change.acquiredAt))
     return hasStreamed && !hasNoNewCommit ? nil : (broken, work)
-  }
-
-  /// The time before each stream in which a standby may be refused, as the leader makes its slot only in the next round.
-  package func waitsForSlots(in window: Window) -> [Window] {
-    replication.values.flatMap(\.streams).filter { window.contains($0.from) }.map {
-      Window(from: $0.from - timing.round - Slack.report, to: $0.from)
-    }
   }
 
   package func hasStartedStream(on member: String, in window: Window) -> Bool {

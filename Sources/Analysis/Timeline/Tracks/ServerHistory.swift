@@ -1,15 +1,17 @@
 import Algorithms
 public import Model
 
-public typealias ServerSpan = StateSpan<ServerState>
+public typealias ServerChange = StateChange<ServerState>
 
 /// The track of one member's PostgreSQL.
 public struct ServerHistory: Sendable {
   let track: Track<ServerState>
   /// Whether PostgreSQL's own lines are in the log; else the agent's lines are used.
   public let hasServerLog: Bool
-  /// The spans in which clients could write.
-  public let writableSpans: [ServerSpan]
+  /// In time order.
+  public let changes: [ServerChange]
+  /// The changes after which clients could write.
+  public let openings: [ServerChange]
 
   init(of member: String, in occurrences: Occurrences, agent: AgentHistory, coverage: LogCoverage, from start: Instant)
   {
@@ -61,22 +63,42 @@ public struct ServerHistory: Sendable {
         $0 != claim(first)?.state || first.kind == .agentHeartbeat ? (first, $0) : nil
       }
     }
-    let heardUntil = coverage.end(of: all.last(where: \.isWrittenByMember))
+    let lastLine = all.last(where: \.isWrittenByMember)
+    let heardUntil = coverage.end(of: lastLine)
     // PostgreSQL alone may log nothing for days, but does not start again without a line.
     let pause = agent.isRegular || !hasServerLog ? agent.pace.silence : .infinity
     track = Track(
       Array(lines.after(index: (before?.0.index ?? 0) - 1)),
-      after: before.map { ServerSpan(state: $0.1, from: start) },
+      after: before.map { StateSpan(state: $0.1, from: start, to: start, basis: .presumed(.others)) },
+      in: coverage.reach(
+        of: lastLine?.source,
+        isRegular: agent.isRegular && agent.signs.first?.source == lastLine?.source
+      ),
       lifetime: { $0 == .down ? .lasts(until: heardUntil) : .bridges(pause) },
       claim: claim
     )
     self.hasServerLog = hasServerLog
-    writableSpans = track.spans.filter(\.state.isWritable)
+    changes = track.changes
+    openings = changes.filter(\.state.isWritable)
   }
 
-  public var spans: [ServerSpan] { track.spans }
-  public var finalState: ServerState { track.last ?? .unknown }
-  public func state(at instant: Instant) -> ServerState { spans.last(upTo: instant)?.state ?? .unknown }
+  /// The last change, unless a later one may be in lines that are missing.
+  public var currentChange: ServerChange? { track.end.loggedState == nil ? nil : changes.last }
+
+  public var finalState: ServerState { track.end.loggedState ?? .unknown }
+
+  /// Unknown where the server's lines are missing.
+  public func state(at instant: Instant) -> ServerState { track.period(at: instant).loggedState ?? .unknown }
+
+  /// Whether the server accepted writes at both ends of a time, and has logged no change in between.
+  public func staysWritable(from start: Instant, to end: Instant) -> Bool {
+    [start, end].allSatisfy { state(at: $0).isWritable } && changes.after(start).upTo(end).isEmpty
+  }
+
+  /// The next change, or else the last line before the server's log breaks off; nil if the state holds to the end.
+  func limit(of change: ServerChange) -> Instant? {
+    change.nextAt ?? (currentChange == nil ? change.latest?.at ?? change.from : nil)
+  }
 
   /// The positions from the last line of a server's own files to each rewind, which may have deleted the lines in between.
   private static func replacedParts(of files: Set<SourceID>, among all: [Occurrence]) -> [Range<Int>] {

@@ -107,7 +107,9 @@ struct StackStopFinder {
     let start = Self.startKinds.compactMap { occurrences.first($0, member: member, in: later) }.min { $0.at < $1.at }
     let round = agents[member]?.lastRound(in: start.map { .upTo($0.at) } ?? .always)
     if let stop {
-      let keptRunning = round.map { $0.at > stop.at + Slack.step } == true
+      // A search may have left out the rounds and the start, but not the next takeover.
+      let takeover = occurrences.last(.leaderAcquired, member: member, in: start.map { .upTo($0.at) } ?? .always)
+      let keptRunning = [round, takeover].compacted().contains { $0.at > stop.at + Slack.step }
       let time = Window(from: stop.at, to: stop.at + RuntimeTime.stopGrace)
       return keptRunning ? nil : End(time: time, nextStart: start?.at, by: stop)
     }

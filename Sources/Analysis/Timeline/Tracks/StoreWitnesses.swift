@@ -85,3 +85,11 @@ struct StoreWitnesses {
     return own.first(after: line.at + Slack.stamp).map { $0.kind == .dcsStarting } ?? !soon.isEmpty
   }
 }
+
+extension StoreHistory {
+  /// Whether a member cannot reach the DCS, which no line shows to be down, so that it cannot know who leads.
+  func mayBeCutOffAlone(_ member: String, at instant: Instant) -> Bool {
+    unreachable.contains { $0.member == member && $0.window.contains(instant) }
+      && !withoutQuorum.contains { $0.window.contains(instant) }
+  }
+}

@@ -64,7 +64,7 @@ package struct TroubleContext: Sendable, ReadsConditions {
   func isRefuted(_ line: Occurrence) -> Bool {
     switch line.kind {
     case .bootstrapFailed, .bootstrapWaiting, .cloneFailed, .serverStartFailed:
-      guard let run = line.member.flatMap({ tracks.servers[$0]?.spans.last }) else { return false }
+      guard let run = line.member.flatMap({ tracks.servers[$0]?.changes.last }) else { return false }
       return [.primary, .recovery].contains(run.state) && run.began?.index ?? -1 > line.index
     case .replicationSlotChanged where line.reason == .missing:
       let standby = line.isStreamRefused ? line.member : line[.slot].flatMap(log.directory.canonical)
@@ -85,7 +85,7 @@ package struct TroubleContext: Sendable, ReadsConditions {
   /// Whether a proxy leaves out a member that answered its check, and has had the other backend's role all along.
   private func isOfOtherRole(_ line: Occurrence) -> Bool {
     guard line.kind == .proxyServerDown, line.event.deniesRole, !line.emptiesBackend, let backend = line[.backend],
-      let span = line[.server].flatMap(log.directory.canonical).flatMap({ tracks.servers[$0]?.spans.last }),
+      let span = line[.server].flatMap(log.directory.canonical).flatMap({ tracks.servers[$0]?.changes.last }),
       span.from <= line.at
     else { return false }
     return span.state == (isForReads(backend) ? .primary : .recovery)

@@ -24,14 +24,13 @@ struct TroubleEnds: ReadsSilences {
       return line.at == latest ? line.arrival > lines.last?.arrival ?? -1 : line.at > latest
     }
     let work = lastWork(of: answer.breaks ?? episode.component.role.part, in: episode)
-    let isRestarted = lines.last.map { log.undated.lastStart(of: $0.source)?.arrival ?? -1 > $0.arrival } ?? false
-    let isWorking = follows(work) || (isRestarted && answer.breaks == .route)
+    let isWorking = follows(work) || (answer.breaks == .route && lines.last.map(hasProxyRun(after:)) == true)
     (episode.hasNoWorkSince, episode.pace) = (work == nil, pace(of: lines))
     // Each round of a loop shows some work before it fails; an unknown traceback beside such work comes from a script.
     let isLoop = tracks.goesOn(lines) && (answer.isKnown || lines[0].event.isRecord)
     if answer.rank == .harmless || follows(stated[[answer.rule?.id ?? "", episode.last.source]]) {
       episode.isOpen = false
-    } else if lines.last?.kind == .replicationConnectFailed, silences.mayHaveEndedUnseen(since: latest) {
+    } else if lines.last?.kind == .replicationConnectFailed, !tracks.coverage.isComplete(since: latest) {
       // A standby that still failed to connect would have logged it again.
       episode.isOpen = false
     } else if answer.isLasting, answer.breaks == nil {
@@ -47,6 +46,19 @@ struct TroubleEnds: ReadsSilences {
     episode.isLastWord = episode.isOpen && !isWorking
     // A cause that breaks nothing may be logged only once, and stay.
     if isWorking, !episode.isOpen, answer.rank == .symptom { episode.isMended = true }
+  }
+
+  /// Whether a proxy has started after a line, or has checked a server after an alert with which it gave up its start.
+  private func hasProxyRun(after line: Occurrence) -> Bool {
+    if let start = log.undated.lastStart(of: line.source), start.arrival > line.arrival { return true }
+    let isAlert = line.event.level.map { $0 > .warning } ?? false
+    guard line.role == .proxy, isAlert, [.remark, .faultOther, .faultNameUnresolved].contains(line.kind) else {
+      return false
+    }
+    let checks = log.undated.lines + log.occurrences.of(.proxyServerUp, .proxyServerDown)
+    return checks.contains {
+      $0.source == line.source && $0.arrival > line.arrival && [.proxyServerUp, .proxyServerDown].contains($0.kind)
+    }
   }
 
   private func pace(of lines: [Occurrence]) -> Double? {

@@ -22,9 +22,9 @@ extension BreakFinder {
   /// The line in which the last leader gave up, or its server stopped.
   private var endOfLeader: Occurrence? {
     let term = tracks.leadership.terms.last
-    let server = term.flatMap { tracks.servers[$0.member]?.spans.last }
+    let server = term.flatMap { tracks.servers[$0.member]?.currentChange }
     let stop = [.down, .starting, .stopping, .resetting].contains(server?.state) ? server?.began : nil
-    let own = [stop, term?.ended].compactMap(\.self).filter { !silences.mayHaveEndedUnseen(since: $0.at) }
+    let own = [stop, term?.ended].compactMap(\.self).filter(tracks.coverage.isComplete(after:))
     return own.max { $0.at < $1.at }
   }
 

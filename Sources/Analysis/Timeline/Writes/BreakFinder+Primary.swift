@@ -24,7 +24,7 @@ extension BreakFinder {
   func nextPrimary(after instant: Instant, besides other: String? = nil) -> (member: String, at: Instant)? {
     let members = log.directory.members.filter { $0 != other && !tracks.leadership.outsiders.contains($0) }
     let promoted = members.compactMap { member in
-      tracks.servers[member]?.writableSpans.first(after: instant).map { (member: member, at: $0.from) }
+      tracks.servers[member]?.openings.first(after: instant).map { (member: member, at: $0.from) }
     }
     let stale = tracks.leadership.terms.after(instant).prefix(1).filter {
       $0.member != other && tracks.serverState(of: $0.member, at: $0.from).isWritable
@@ -43,13 +43,13 @@ extension BreakFinder {
     // A primary goes on without the lock while its agent stands still, or the cluster is paused.
     let end = window.to ?? log.lastAt
     if let old = disturbance.member,
-      tracks.servers[old]?.writableSpans.last(upTo: window.from)?.window.contains(end) == true,
+      tracks.servers[old]?.staysWritable(from: window.from, to: end - Slack.tick) == true,
       tracks.agents[old]?.lastSign(upTo: end).map({ $0.at >= window.from }) == true
     {
       return nil
     }
     if let old = disturbance.member, !log.isHeard(old), !conditions.pause(in: window).isEmpty { return nil }
-    if let first = disturbance.evidence.first, let read = tracks.lock.shown.last(upTo: first.at)?.to,
+    if let first = disturbance.evidence.first, let read = tracks.lock.provenSpans.last(upTo: first.at)?.to,
       window.to ?? read > read + tracks.timing.ttl
     {
       window.to = read
@@ -89,7 +89,9 @@ extension BreakFinder {
     guard tracks.serverState(of: old, at: change.acquiredAt).isWritable else { return false }
     let beat = tracks.agents[old]?.firstRound(after: change.acquiredAt)
     let claimsLock = beat.map { $0.isLeaderHeartbeat && tracks.leadership.leader(at: $0.at) != old } ?? false
-    return claimsLock || tracks.agents[old]?.track.shown(at: change.acquiredAt) == .running
+    return claimsLock
+      || tracks.agents[old]?.track.period(at: change.acquiredAt).provenState == .running
+        && tracks.agents[old]?.signs.last?.at ?? change.faultAt >= change.acquiredAt
   }
 
   /// The break of a server, dated by the server's own line about its stop, or else by the first sign of its loss.
@@ -101,8 +103,8 @@ extension BreakFinder {
       loss.doubt = min(sign.latest, certainAt).seconds(since: sign.at)
     }
     guard let member, let server = tracks.servers[member], let agent = tracks.agents[member] else { return loss }
-    let work = server.writableSpans.last(upTo: max(trouble.from, certainAt) - Slack.tick)
-    let alive = Window(from: trouble.from, to: min(certainAt, work?.to ?? certainAt))
+    let work = server.openings.last(upTo: max(trouble.from, certainAt) - Slack.tick)
+    let alive = Window(from: trouble.from, to: min(certainAt, work?.nextAt ?? certainAt))
     if let stop = ownStop(of: member, after: work, from: trouble.from, certainAt: certainAt) {
       let isWatched = server.hasServerLog && log.directory.members.allSatisfy(log.isHeard)
       let window = Window(from: stop.from, to: trouble.to)
@@ -121,7 +123,7 @@ extension BreakFinder {
       loss.basis = .presumed(.silence)
       loss.doubt = max(0, (beat.at + agent.pace.round).seconds(since: trouble.from))
     } else if isLastRound(of: member, at: trouble.from) {
-      let isWatched = agent.track.shown.last(upTo: trouble.from)?.window.contains(certainAt) == true
+      let isWatched = agent.track.provenSpans.last(upTo: trouble.from)?.window.contains(certainAt) == true
       loss.basis = .presumed(.silence)
       loss.doubt = isWatched ? certainAt.seconds(since: trouble.from) : agent.pace.round
     }
@@ -131,22 +133,31 @@ extension BreakFinder {
     {
       loss.doubt = max(loss.doubt, min(sign.at, certainAt).seconds(since: trouble.from))
     }
-    // While the only member with a log was away, another one may have taken over as soon as the lock expired.
-    let expiry = loss.window.from + tracks.timing.ttl
-    if log.directory.members.filter(log.isHeard) == [member], agent.silence(reaching: expiry)?.to != nil {
+    if let expiry = unwatchedExpiry(ofLockOf: member, lostAt: loss.window.from), expiry < trouble.to ?? log.lastAt {
       loss.basis = .presumed(.silence)
-      loss.doubt += max(0, (trouble.to ?? log.lastAt).seconds(since: expiry))
+      loss.doubt += (trouble.to ?? log.lastAt).seconds(since: max(expiry, loss.window.from))
     }
     return loss
   }
 
+  /// When a lost primary's lock expired, if another member may have taken over then and no log would show it.
+  private func unwatchedExpiry(ofLockOf member: String, lostAt loss: Instant) -> Instant? {
+    guard let agent = tracks.agents[member] else { return nil }
+    let expiry: Instant =
+      (agent.lastLead(in: Window(from: loss - tracks.timing.ttl, to: loss))?.at ?? loss) + tracks.timing.ttl
+    let moment = Window(from: expiry, to: expiry)
+    let isAway: Bool = agent.silence(reaching: expiry)?.to != nil || tracks.store.mayBeCutOffAlone(member, at: expiry)
+    let isWatched: Bool = log.directory.members.contains { $0 != member && silences.covers($0, during: moment) }
+    return isAway && !isWatched ? expiry : nil
+  }
+
   /// The state that followed a primary's work, if its line dates the end of that work better than the trouble does.
-  private func ownStop(of member: String, after work: ServerSpan?, from trouble: Instant, certainAt: Instant)
-    -> ServerSpan?
+  private func ownStop(of member: String, after work: ServerChange?, from trouble: Instant, certainAt: Instant)
+    -> ServerChange?
   {
-    guard let end = work?.to, end >= tracks.leadership.terms.last(upTo: trouble)?.from ?? end,
+    guard let end = work?.nextAt, end >= tracks.leadership.terms.last(upTo: trouble)?.from ?? end,
       nextPrimary(after: end)?.at ?? trouble >= trouble,
-      let spans = tracks.servers[member]?.spans.within(Window(from: end, to: end)),
+      let spans = tracks.servers[member]?.changes.within(Window(from: end, to: end)),
       let next = spans.first(where: { !$0.state.isWritable })
     else { return nil }
     guard end <= certainAt else {

@@ -30,7 +30,7 @@ struct BreakFinder: ReadsConditions {
       }
     }
     .filter { $0.window.seconds ?? 0 >= 0 && !conditions.isStandbyCluster(at: $0.window.from) }
-    .filter { !mayHaveEndedUnseen($0) }
+    .filter(hasShownExtent)
     return (ofDisturbances + standingBreaks(besides: ofDisturbances, after: disturbances)).sorted {
       $0.window.from < $1.window.from
     }
@@ -47,6 +47,8 @@ struct BreakFinder: ReadsConditions {
     case .replicaTrouble: waitingCommits(in: disturbance)
     case .routing: whole(.route, .shown).map(fromCertainStart)
     case .proxyRestart: [stop(of: .proxy, in: disturbance)]
+    // Only its new start shows that stop, so nothing is known of its length.
+    case .poolerDown where disturbance.window.seconds == 0: []
     case .poolerDown: hasOtherPooler(during: disturbance) ? [] : [stop(of: .pooler, in: disturbance)]
     case .poolerFailing: failedLogins(in: disturbance)
     case .descriptorsExhausted where writer == .pooler: whole(.pooler, .presumed(.links))
@@ -78,11 +80,11 @@ struct BreakFinder: ReadsConditions {
     return part
   }
 
-  /// Whether a break only seems to outlast a failover, as a search for trouble has not found its end.
-  private func mayHaveEndedUnseen(_ part: LinkBreak) -> Bool {
-    guard tracks.coverage.routine.isSearchResult else { return false }
-    guard let seconds = part.window.seconds else { return silences.mayHaveEndedUnseen(since: part.window.from) }
-    return part.link != .pooler && part.by?.role != .proxy && seconds > tracks.timing.failover
+  /// Whether the input would have the end of a break; a search for trouble finds its beginning only.
+  private func hasShownExtent(_ part: LinkBreak) -> Bool {
+    guard tracks.coverage.routine.isSearchResult else { return true }
+    guard let seconds = part.window.seconds else { return tracks.coverage.isComplete(since: part.window.from) }
+    return part.link == .pooler || part.by?.role == .proxy || seconds <= tracks.timing.failover
   }
 
   /// Where members' lines are missing, a check that a primary passed in between shows that the loss did not last.
@@ -152,14 +154,14 @@ struct BreakFinder: ReadsConditions {
     let reach = Window(from: disturbance.start, to: disturbance.window.to.map { $0 + Slack.report })
     return log.directory.members.flatMap { member -> [LinkBreak] in
       guard let server = tracks.servers[member], server.hasServerLog else { return [] }
-      return (tracks.synchrony[member]?.spans.within(reach) ?? []).compactMap { wait in
-        guard wait.state == .waiting, let primary = server.writableSpans.last(upTo: wait.from) else { return nil }
+      return (tracks.synchrony[member]?.changes.within(reach) ?? []).compactMap { wait in
+        guard wait.state == .waiting, let primary = server.openings.last(upTo: wait.from) else { return nil }
         // In strict mode any standby ends the wait, up to a round before Patroni names it.
         let isStrict = wait.began.map { tracks.shows(.noSynchronousStandby, $0) } ?? false
         let stream =
-          log.occurrences.first(.replicationStreaming, in: wait.window)?.at
-          ?? (isStrict ? wait.to.map { max(wait.from, $0 - tracks.timing.round) } : nil)
-        let end = [wait.to, stream, primary.to, nextPrimary(after: wait.from)?.at].compactMap(\.self).min()
+          log.occurrences.first(.replicationStreaming, in: wait.untilNext)?.at
+          ?? (isStrict ? wait.nextAt.map { max(wait.from, $0 - tracks.timing.round) } : nil)
+        let end = [wait.nextAt, stream, primary.nextAt, nextPrimary(after: wait.from)?.at].compactMap(\.self).min()
         let window = Window(from: wait.from, to: end)
         return LinkBreak(link: .synchrony, window: window, basis: .presumed(.links), by: wait.began)
       }

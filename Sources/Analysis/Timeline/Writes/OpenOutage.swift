@@ -46,19 +46,23 @@ package struct OpenOutages: Sendable, ReadsConditions {
     // These links log their own return.
     guard part.link == .server || part.link == .lock else { return true }
     if part.basis == .presumed(.lastLine) { return part.doubt <= Horizon.series }
-    let server = tracks.leadership.terms.last.flatMap { tracks.servers[$0.member]?.spans.last?.began }
+    let server = tracks.leadership.terms.last.flatMap { tracks.servers[$0.member]?.changes.last?.began }
     // A boot is logged long after the loss that it shows.
     let lastSign = max(part.window.from, server.flatMap { $0.isBoot ? nil : $0.at } ?? part.window.from)
     let worksSince = conditions.signOfWrites.map { $0.from >= lastSign } ?? false
     if worksSince || mayBePromoted(after: part.window.from) { return false }
     if conditions.listing?.outage != nil { return true }
-    return !silences.mayHaveEndedUnseen(since: lastSign) && wouldShowTakeover(after: lastSign)
+    let leader = tracks.leadership.terms.last.flatMap { tracks.servers[$0.member] }
+    // The leader's next lines would show its return.
+    let isLeaderCovered = leader.map { $0.changes.isEmpty || $0.currentChange != nil } ?? true
+    guard isLeaderCovered || tracks.isLockFree else { return false }
+    return tracks.coverage.isComplete(since: lastSign) && wouldShowTakeover(after: lastSign)
   }
 
   /// Whether a successor has the lock, and the end of its promotion may be in lines that are missing here.
   func mayBePromoted(after loss: Instant) -> Bool {
     guard let term = tracks.leadership.terms.last, term.from > loss, term.ended == nil else { return false }
-    guard let server = tracks.servers[term.member], let last = server.spans.last else { return true }
+    guard let server = tracks.servers[term.member], let last = server.changes.last else { return true }
     guard last.state == .promoting else { return [.unknown, .recovery, .primary].contains(last.state) }
     return !server.hasServerLog
       || log.lastAt >= last.from + tracks.timing.ttl && conditions.harm(to: term.member) == nil
@@ -67,7 +71,7 @@ package struct OpenOutages: Sendable, ReadsConditions {
   /// One member's log does not show that another one has taken over, unless it reads the lock.
   private func wouldShowTakeover(after loss: Instant) -> Bool {
     // A former primary that streams has found another server to follow.
-    if let only = log.directory.members.filter(log.isHeard).only, tracks.servers[only]?.writableSpans.isEmpty == false,
+    if let only = log.directory.members.filter(log.isHeard).only, tracks.servers[only]?.openings.isEmpty == false,
       tracks.hasStartedStream(on: only, in: Window(from: loss, to: nil))
     {
       return false
@@ -76,7 +80,10 @@ package struct OpenOutages: Sendable, ReadsConditions {
       return true
     }
     let hasOtherWitness = !tracks.store.storeSources.isEmpty || !tracks.proxies.withoutServer.isEmpty
-    return hasOtherWitness || conditions.isLeaderRead(after: loss)
+    let isCutOff = log.directory.members.contains { tracks.store.mayBeCutOffAlone($0, at: log.lastAt) }
+    // A member that may not write to the DCS can still read the lock.
+    let stillReads = tracks.lock.provenSpans.last?.latest.map { log.lastAt <= $0.at + tracks.timing.round } ?? false
+    return hasOtherWitness || conditions.isLeaderRead(after: loss) && (!isCutOff || stillReads)
   }
 
   /// Whether somebody has searched the log for errors, so that it shows no recovery.

@@ -53,7 +53,7 @@ package struct WriteOutage: Hashable, Sendable, Timed {
       return term.from
     }
     // A client that has fallen silent may wait, or its lines and those of the link may have been cut off together.
-    let hasStopped = line.member.flatMap { tracks.agents[$0]?.track.last } == .stopped
+    let hasStopped = line.member.flatMap { tracks.agents[$0]?.lastChange?.state } == .stopped
     let heard = client != nil && !hasStopped ? tracks.coverage.times(of: line.source).last : nil
     if let heard, log.lastAt > heard + tracks.timing.ttl { return heard }
     return log.directory.members.compactMap(openOutages.silences.earlyEnd).min() ?? log.lastAt

@@ -434,7 +434,7 @@ private let contract = """
     gaps [gap]
     would_change text?: Which conclusion the missing part could change, and how to fetch it
     command text?+: The command that fetches a missing or cut log
-    lacks text?+: What is missing from the log: its beginning, its end, or its routine lines (routine)
+    lacks text?+: What is missing from the log: its beginning, its end, its routine lines (routine), or the file that it goes to (file)
   gap: A silence in a log that should have had lines
     from instant
     to instant

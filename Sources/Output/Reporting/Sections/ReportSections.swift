@@ -171,6 +171,7 @@ extension Incident {
     guard risk == nil else { return "-" }
     guard let total = impact.secondsWithoutWrites else { return impact.failedWrites == nil ? "not known" : "none seen" }
     let isExact = !impact.writeOutages.contains(where: \.isLowerBound)
+    if !isExact, let most = impact.mostSecondsWithoutWrites, let bounds = boundsText(total, most) { return bounds }
     return total == 0 && !isExact ? "not known" : durationText(isExact ? total : nil, atLeast: total)
   }
 

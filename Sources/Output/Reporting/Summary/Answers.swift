@@ -47,7 +47,7 @@ enum Answers {
       if window.isStartVague { return "from some time after \(start) to \(end)" }
       if window.isEndVague { return "from \(start) to \(end) or later; then the logs have a gap" }
       let span = start == end ? "at \(start)" : "from \(start) to \(end)"
-      if window.maximum == nil {
+      if window.isLowerBound {
         return start == end ? "for an unknown time around \(start)" : "\(span), perhaps longer"
       }
       return start == end ? "for less than a second \(span)" : span
@@ -100,7 +100,8 @@ enum Answers {
       guard let duration = segment.duration else { return "waiting for \(segment.waitingFor)" }
       // A wait has one figure on a screen: that of its row.
       let shown = phases.first(where: segment.isSameTime)?.duration ?? duration
-      let length = (incident.isStartVague(of: segment) ? "up to " : "") + durationText(shown)
+      let bound = incident.isStartVague(of: segment) ? "up to " : incident.mayBeginEarlier(segment) ? "at least " : ""
+      let length = bound + durationText(shown)
       return long.contains(segment) ? "\(length) waiting for \(segment.waitingFor)" : nil
     }
     let start = incident.impact.otherWriteOutages.isEmpty ? nil : incident.impact.writeOutage?.from

@@ -21,9 +21,11 @@ struct Missing {
     // Whoever pastes a few lines knows that they are not all, but not what an all-clear then overlooks.
     let cut =
       isPaste && ![.healthy, .recovered].contains(report.verdict.status)
-      ? [] : report.coverage.filter { $0.lacks != nil }
+      ? [] : report.coverage.filter { $0.lacks != nil && $0.source != nil }
     guard !isPaste || !isAnswered || main?.incident.status == .resolved else { return nil }
-    let absent = report.coverage.filter { $0.source == nil }
+    let absent = report.coverage.filter { $0.source == nil && $0.lacks != .file }
+    // The first lines of the screen ask for these, and they would answer the other questions.
+    guard report.coverage.allSatisfy({ $0.lacks != .file }) || !cut.isEmpty else { return nil }
     let unheard = report.findings.filter { $0.code == .missingSource }.compactMap(\.member)
     let memberLogs =
       Self.names(unheard).map { "the \(unheard.count == 1 ? "log" : "logs") of \($0)" }
@@ -75,13 +77,14 @@ struct Missing {
       return switch part {
       case .beginning: "lines of \(names) before \(time(logs.compactMap(\.firstAt).min()))"
       case .end: "lines of \(names) after \(time(logs.compactMap(\.lastAt).max()))"
+      case .file: nil
       case .routine: "routine lines of \(names) (a filter\(settings))"
       }
     }
     return clauses.isEmpty ? nil : "The log lacks \(clauses.joined(separator: ", and "))."
   }
 
-  private static func names(_ all: [String]) -> String? {
+  static func names(_ all: [String]) -> String? {
     all.isEmpty ? nil : listText(all.count > 4 ? all.prefix(3) + ["\(all.count - 3) more"] : all)
   }
 }

@@ -110,6 +110,8 @@ struct MomentFinder {
     let isFirstSignOutage =
       incident.impact.writeOutages.first.map { abs($0.from.seconds(since: at)) < Self.instant } == true
     let begun = phases.filter { abs($0.from.seconds(since: at)) < Self.instant }
+    // A pooler that is killed logs nothing, so without a client only its new start has a time.
+    if cause.code == .poolerRestart, incident.endedAt == at { return Moment(at: at, text: "the pooler starts again") }
     return Moment(
       at: at,
       hasTime: lines.isEmpty || lines.contains { $0.evidence.at != nil },
@@ -203,7 +205,8 @@ struct MomentFinder {
       return Moment(at: outage.from, text: "writes stop again")
     }
     let isApart = !outage.isOpenAtStart && abs(outage.from.seconds(since: fault.at)) > 2 * Self.instant
-    return isApart ? Moment(at: outage.from, text: "writes stop") : nil
+    let words = incident.mayOutageBeginEarlier ? "writes stop at the latest" : "writes stop"
+    return isApart ? Moment(at: outage.from, text: words) : nil
   }
 
   private func end(of outage: ImpactWindow) -> Moment? {
@@ -340,6 +343,19 @@ extension Incident {
   /// Whether the wait began with the outage, at a time that the log only bounds.
   func isStartVague(of wait: DowntimeSegment) -> Bool {
     impact.writeOutage.map { $0.isStartVague && $0.from == wait.from } ?? false
+  }
+
+  /// Whether no client shows when writes stopped, and the fault was logged well before the line that proves the stop.
+  var mayOutageBeginEarlier: Bool {
+    guard let outage = impact.writeOutages.first, outage.observedBy != .client, !outage.isStartVague else {
+      return false
+    }
+    return outage.from.seconds(since: milestones.faultAt ?? startedAt) > 2
+  }
+
+  /// Whether a wait may have begun before the outage is known to have.
+  func mayBeginEarlier(_ wait: DowntimeSegment) -> Bool {
+    mayOutageBeginEarlier && wait.from.seconds(since: impact.writeOutages.first?.from ?? wait.from) < 1
   }
 }
 

@@ -49,6 +49,7 @@ struct Summary {
   let remarks: [Answer]
   /// Without an incident: the newest rows of the timeline.
   let lastRows: [TimelineEntry]
+  let unreadFiles: UnreadFiles?
   let missing: Missing?
   /// The first warning about the input.
   let note: String?
@@ -86,6 +87,7 @@ struct Summary {
       (row.evidence.at != nil || !hasTimes) && row.tellsOfChange && !quoted.contains(row.evidence)
         && (!isHealthy || row.deciding == true)
     }.suffix(Self.mostLastRows)
+    unreadFiles = UnreadFiles(in: report)
     // A title that gives the state already names the doubts about it.
     missing = Missing(in: report, beside: main, doubts: opensWithState && state.explained ? [] : state.doubts)
     let warnings = report.input.warnings.filter { !$0.hasPrefix(Input.assumedZone) }

@@ -43,7 +43,7 @@ private struct SummaryDocument {
       summary.remarks.map(\.sentence)
       + [
         summary.now?.text, summary.main?.incident.stepAfterLoss, summary.main?.answer(.soon),
-        summary.missing?.answer.text, summary.note.map(\.withFullStop),
+        summary.unreadFiles?.answer.text, summary.missing?.answer.text, summary.note.map(\.withFullStop),
       ]
       .compactMap(\.self)
     return [

@@ -51,7 +51,10 @@ struct BriefReport {
 
   var page: TerminalPage {
     var page = TerminalPage(options: options)
-    if summary.opensWithState { page.title(state, Run(summary.title), note: when) }
+    if summary.opensWithState {
+      page.title(state, Run(summary.title), note: when)
+      unreadFiles(on: &page)
+    }
     if let now = summary.now {
       page.blank()
       page.labelled(now.label, now.text, style: now.style, most: 12)
@@ -192,6 +195,7 @@ struct BriefReport {
     if let main = summary.main {
       if !summary.opensWithState {
         page.title(state, Run(main.title, main.style), note: main.when)
+        unreadFiles(on: &page)
       } else if report.incidents.count == 1 || report.chosenIncident != nil {
         page.paragraph(title(of: main), style: main.style)
       }
@@ -201,6 +205,12 @@ struct BriefReport {
       page.paragraph(report.input.periodText + (isUnknown ? " \(report.input.linesText)." : ""))
       page.blank()
     }
+  }
+
+  private func unreadFiles(on page: inout TerminalPage) {
+    guard let answer = summary.unreadFiles?.answer else { return }
+    page.labelled(answer.label, answer.text, style: .warning, most: 4)
+    page.blank()
   }
 
   private func lastRows(on page: inout TerminalPage) {

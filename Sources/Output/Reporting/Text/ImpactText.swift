@@ -39,7 +39,10 @@ extension ImpactWindow {
   }
 
   /// The length, or how long it lasted at least.
-  var lengthText: String { durationText(isLowerBound ? nil : duration, atLeast: statedDuration ?? minimum) }
+  var lengthText: String {
+    if let statedMaximum, let bounds = Model.boundsText(countedSeconds, statedMaximum) { return bounds }
+    return durationText(isLowerBound ? nil : duration, atLeast: statedDuration ?? minimum)
+  }
 
   /// Beginning and end, who saw it, and the bounds of its length.
   var spanCell: String {
@@ -53,7 +56,7 @@ extension ImpactWindow {
 
   /// The bounds of its length, as the end of a sentence.
   var boundsText: String {
-    guard let minimum, let maximum, maximum - minimum >= 0.1 else { return "" }
+    guard statedMaximum == nil, let minimum, let maximum, maximum - minimum >= 0.1 else { return "" }
     return "; between \(durationText(minimum)) and \(durationText(maximum))"
   }
 }

@@ -74,7 +74,7 @@ extension Ticket {
     let report = summary.report
     head(of: summary)
     if let main = summary.main { add(main, in: report, isTitled: summary.titlesIncident) }
-    add(summary.remarks + [summary.missing?.answer].compactMap(\.self))
+    add(summary.remarks + [summary.unreadFiles?.answer, summary.missing?.answer].compactMap(\.self))
     let steps = summary.steps.enumerated().map { $1.entryForTicket("Step \($0 + 1)") }
     let rest = Block.text(restText(summary.omittedSteps, "more step"))
     add(Section(title: summary.stepsTitle, importance: .answers, blocks: [.entries(steps), rest]), level: 2)

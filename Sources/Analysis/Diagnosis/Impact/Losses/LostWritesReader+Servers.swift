@@ -42,8 +42,8 @@ extension LostWritesReader {
   /// A replaced primary that takes the lock back without having been a standby has received nothing from its successor.
   func takenBack(_ change: LeadershipChange) -> LostWrites? {
     guard let lock = change.acquired, lock.reason == .alreadyPrimary,
-      let stale = facts.tracks.servers[change.newPrimary]?.writableSpans.last(upTo: lock.at),
-      let successor = facts.tracks.servers[change.oldPrimary]?.writableSpans.last(upTo: lock.at),
+      let stale = facts.tracks.servers[change.newPrimary]?.openings.last(upTo: lock.at),
+      let successor = facts.tracks.servers[change.oldPrimary]?.openings.last(upTo: lock.at),
       let began = successor.began, stale.from < successor.from, successor.from < lock.at - Slack.stamp
     else { return nil }
     return found(.possible, by: [began, lock]) {

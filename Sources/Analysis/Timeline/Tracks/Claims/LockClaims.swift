@@ -28,8 +28,13 @@ extension Claim<LockState> {
 }
 
 extension Track<LockState> {
-  init(lockIn occurrences: Occurrences, directory: MemberDirectory, timing: Timing) {
+  init(lockIn occurrences: Occurrences, directory: MemberDirectory, coverage: LogCoverage) {
     let lines = occurrences.of(Claim<LockState>.kinds)
-    self.init(lines, lifetime: { _ in .bridges(timing.ttl) }, claim: { .of($0, directory) })
+    self.init(
+      lines,
+      in: coverage.reach,
+      lifetime: { _ in .bridges(coverage.timing.ttl) },
+      claim: { .of($0, directory) }
+    )
   }
 }

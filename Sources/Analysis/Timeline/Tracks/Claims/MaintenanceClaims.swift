@@ -2,14 +2,19 @@ import Algorithms
 import Model
 
 extension Track<Bool> {
-  init(maintenanceIn occurrences: Occurrences) {
+  init(maintenanceIn occurrences: Occurrences, coverage: LogCoverage) {
     let orders: Set<EventKind> = [
       .agentHeartbeat, .agentPauseChanged, .clusterMaintenanceListed, .operatorCommand, .operatorAnswered,
     ]
     let lines = occurrences.all.drop { Self.isPaused(after: $0) != true }.filter {
       $0[.paused] != nil || orders.contains($0.kind)
     }
-    self.init(lines, lifetime: { _ in .bridges(.infinity) }, claim: { Self.isPaused(after: $0).map { .found($0) } })
+    self.init(
+      lines,
+      in: coverage.reach,
+      lifetime: { _ in .bridges(.infinity) },
+      claim: { Self.isPaused(after: $0).map { .found($0) } }
+    )
   }
 
   private static func isPaused(after line: Occurrence) -> Bool? {

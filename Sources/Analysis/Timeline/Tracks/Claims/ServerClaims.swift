@@ -78,6 +78,8 @@ extension Claim<ServerState> {
       found(.down, over: line.reason == .crash ? [.primary, .unknown, nil] : [.primary])
     case .serverProbed where [.rejecting, .noResponse].contains(line.state):
       found(.starting, or: [.stopping], lag: orderLag)
+    // pg_isready shows that a start has ended, but not the server's role.
+    case .serverProbed where line.state == .accepting: found(.unknown, over: [.starting])
     case .agentTaskRunning where [.start, .restart].contains(line.action): found(.starting, over: [.down])
     // Patroni has just asked its server, so this outranks an older line of that server.
     case .dcsFailsafe: found(.primary, over: [.recovery, .unknown, nil])
@@ -115,8 +117,6 @@ extension Claim<ServerState> {
     case .leaderDemoting where line.mode == .offline: becomes(.stopping, from: [.primary, .unknown, nil])
     case .promotionFailed, .leaderDemoted: found(.recovery, over: all(but: .down))
     case .leaderReleased: found(.down, over: [.primary])
-    // pg_isready shows that a start has ended, but not the server's role.
-    case .serverProbed where line.state == .accepting: found(.unknown, over: [.starting])
     default: nil
     }
   }

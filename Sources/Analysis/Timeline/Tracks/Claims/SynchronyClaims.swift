@@ -43,6 +43,11 @@ extension Track<SynchronyState> {
   init(synchronyOf member: String, in occurrences: Occurrences, coverage: LogCoverage) {
     let lines = occurrences.of(Claim<SynchronyState>.kinds, member: member)
     let heard = coverage.end(of: lines.last)
-    self.init(lines, lifetime: { _ in .lasts(until: heard) }, claim: Claim.of)
+    self.init(
+      lines,
+      in: coverage.reach(of: lines.last?.source),
+      lifetime: { _ in .lasts(until: heard) },
+      claim: Claim.of
+    )
   }
 }

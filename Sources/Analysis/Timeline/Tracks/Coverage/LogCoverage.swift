@@ -1,7 +1,9 @@
 import Algorithms
 public import Model
 
-/// When each source was heard, and whether its routine lines are there.
+/// Which periods of which programs the input covers.
+///
+/// It is computed before the tracks, and every rule that reads something from a missing line asks it first.
 public struct LogCoverage: Sendable {
   public typealias Period = ClosedRange<Instant>
 
@@ -20,32 +22,29 @@ public struct LogCoverage: Sendable {
   private let bySource: [Hearing]
   /// All sources but the clients, whose silence may be an outage.
   private let witnesses: Hearing
-  /// The file or pipe of each source.
-  private let inputs: [Int]
+  let sources: [Source]
   private let sourcesByInput: [Int: [Int]]
-  private let whole: Period
+  let whole: Period
+  let timing: Timing
   let routine: RoutineLines
+  package let inFiles: FileLogging
   /// Long silences of all sources after a time with lines, as between two excerpts that were joined.
   public let gaps: [Period]
   /// Periods, also short ones, that were cut out of all sources: a round of Patroni was due, and no stall explains it.
   let cuts: [Period]
   private let possibleCuts: [Period]
 
-  init(
-    _ chronology: Chronology,
-    _ contents: [SourceContent],
-    sources: [Source],
-    routine: RoutineLines,
-    timing: Timing,
-    whole: Period
-  ) {
-    self.routine = routine
+  init(_ log: IdentifiedLog) {
+    let (chronology, contents, sources) = (log.chronology, log.contents, log.sources)
+    whole = log.firstAt...max(log.firstAt, log.lastAt)
+    let routine = RoutineLines(log.occurrences, whole: whole, isSearched: sources.contains(where: \.isSearched))
+    let timing = Timing(log.occurrences, routine: routine, configured: log.configuration)
+    (self.routine, self.timing, self.sources) = (routine, timing, sources)
+    inFiles = FileLogging(log, routine: routine)
     let bySource = chronology.sightings.enumerated().map { index, times in
       Hearing(times: times, thinned: chronology.spoken[SourceID(index)] ?? [])
     }
     self.bySource = bySource
-    self.whole = whole
-    inputs = sources.map(\.input)
     sourcesByInput = Dictionary(grouping: sources.indices) { sources[$0].input }
     witnesses = Hearing(merging: zip(contents, bySource).filter { !$0.0.isClients }.map(\.1))
     let all = contents.contains(where: \.isClients) ? Hearing(merging: bySource) : witnesses
@@ -95,7 +94,7 @@ public struct LogCoverage: Sendable {
 
   /// Whether the source has a file of its own beside others, which may have been copied at another moment.
   func isApart(_ source: SourceID) -> Bool {
-    sourcesByInput.count > 1 && inputs[source].flatMap { sourcesByInput[$0] }?.count == 1
+    sourcesByInput.count > 1 && sources[source].flatMap { sourcesByInput[$0.input] }?.count == 1
   }
 
   // MARK: - One line
@@ -105,9 +104,10 @@ public struct LogCoverage: Sendable {
     end(ofFileOf: line.source)?.seconds(since: line.at) ?? 0
   }
 
-  /// The last time of any source in the same file.
+  /// The last time of any source in the same file; a block of a post ends with its own last line.
   func end(ofFileOf source: SourceID) -> Instant? {
-    let neighbours = inputs[source].flatMap { sourcesByInput[$0] } ?? []
+    if isBlock(source) { return times(of: source).last }
+    let neighbours = sources[source].flatMap { sourcesByInput[$0.input] } ?? []
     return neighbours.compactMap { times(of: SourceID($0)).last }.max()
   }
 

@@ -22,7 +22,8 @@ struct RoutineLines: Sendable {
     .serverReadyReadOnly, .serverStarting, .clusterMemberListed,
   ]
 
-  init(_ occurrences: Occurrences, whole: LogCoverage.Period) {
+  /// `isSearched` says that the input shows the command of a search.
+  init(_ occurrences: Occurrences, whole: LogCoverage.Period, isSearched: Bool) {
     let all = occurrences.members.compactMap { Rounds(of: $0, in: occurrences) }
     let (kept, skipped) = (all.reduce(0) { $0 + $1.kept }, all.reduce(0) { $0 + $1.skipped.count })
     // If no member keeps a pace, heartbeats that end early were left out, and the members have not all stopped.
@@ -35,8 +36,8 @@ struct RoutineLines: Sendable {
     let isLong = whole.seconds > Horizon.series
     // Lines picked by hand omit only what does not matter, whereas a filter or a cut may omit anything.
     let mayBePicked = Self.mayBePicked(occurrences)
-    isSelection = isLong && SearchSigns(occurrences: occurrences, end: whole.upperBound).arePresent
-    let isFiltered = isSelection && !mayBePicked
+    isSelection = isSearched || isLong && SearchSigns(occurrences: occurrences, end: whole.upperBound).arePresent
+    let isFiltered = isSearched || isSelection && !mayBePicked
     isSearchResult = isFiltered || (isLong && !occurrences.contains(Self.kinds, member: nil, in: nil))
     let thinned = isFiltered || areAllThinned ? all : all.filter { !$0.isVerbose || $0.skipped.count > $0.kept + 1 }
     withoutRounds = Set(thinned.map(\.member))

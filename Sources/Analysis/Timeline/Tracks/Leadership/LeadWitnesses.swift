@@ -7,7 +7,6 @@ struct LeadWitnesses {
   let occurrences: Occurrences
   let directory: MemberDirectory
   let proxies: ProxyHistory
-  let clocks: [SourceClock]
   let timing: Timing
   let routine: RoutineLines
   /// From the first to the last line of each agent, unless it logs only warnings, which do not show who leads.
@@ -26,12 +25,11 @@ struct LeadWitnesses {
     _ occurrences: Occurrences,
     _ directory: MemberDirectory,
     _ proxies: ProxyHistory,
-    _ clocks: [SourceClock],
     _ timing: Timing,
     _ routine: RoutineLines
   ) {
     (self.occurrences, self.directory, self.proxies) = (occurrences, directory, proxies)
-    (self.clocks, self.timing, self.routine) = (clocks, timing, routine)
+    (self.timing, self.routine) = (timing, routine)
     logged = occurrences.members.reduce(into: [:]) { logged, member in
       let signs = occurrences.list(ofMember: member).lazy.filter { $0.role == .agent }
       guard signs.contains(where: \.isVerbose), let first = signs.first, let last = signs.last else { return }
@@ -181,13 +179,6 @@ struct LeadWitnesses {
     return hasDied ? nil : steps.last
   }
 
-  /// The line in which a standby's last stream before its promotion broke; nil if it did not.
-  func lostStream(before promotion: Occurrence) -> Occurrence? {
-    let recent = Window(from: promotion.at - Horizon.memory, to: promotion.at)
-    let lines = occurrences.of(Self.stream.kinds, member: promotion.member, in: recent)
-    return lines.before(index: promotion.index).filter(Self.stream.fits).suffix { !$0.isStreaming }.first
-  }
-
   /// The last member that a standby had failed to reach.
   func upstream(before line: Occurrence) -> String? {
     occurrences.of(.replicationConnectFailed).before(index: line.index).reversed().firstNonNil {
@@ -222,20 +213,6 @@ struct LeadWitnesses {
     return later.filter { $0.statedRole == .leader }.prefix { recentBeat(of: leader, before: $0) != nil }.last
   }
 
-  /// Whether no wrong clock explains why a leader's heartbeat seems to come after another server's promotion.
-  func isSurelyLater(_ beat: Occurrence, than promotion: Occurrence) -> Bool {
-    func hasBoundedClock(_ line: Occurrence) -> Bool {
-      guard let lower = clocks[line.source]?.lower, let upper = clocks[line.source]?.upper else { return false }
-      return upper - lower <= timing.ttl
-    }
-    // The other agents' logs would outlast that of a dead leader.
-    let other = occurrences.last(Sign(.agentHeartbeat) { $0.member != beat.member }, member: nil, in: nil)
-    let isFollowedToEnd = other.map { $0[.leader] == beat.member && abs($0.at.seconds(since: beat.at)) <= timing.round }
-    let areClocksKnown = hasBoundedClock(beat) && hasBoundedClock(promotion)
-    let isSure = lostStream(before: promotion) == nil || isFollowedToEnd == true || areClocksKnown
-    return beat.at > promotion.at + (isSure ? timing.ttl : Self.absence)
-  }
-
   // MARK: - Proxies
 
   /// Whether a passed health check is the best evidence of a takeover: no agent logs the change or contradicts it.
@@ -267,13 +244,5 @@ struct LeadWitnesses {
   /// After a start, a proxy marks all standbys DOWN, which shows no lost leader.
   func followsProxyStart(_ line: Occurrence) -> Bool {
     proxies.starts.before(index: line.index).last.map { line.at < $0.at + Self.race } ?? false
-  }
-
-  /// Whether all that a proxy has logged of a backend before a line is a first round of checks, which no server passed.
-  func followsFailedFirstRound(_ line: Occurrence) -> Bool {
-    let earlier = proxies.transitions.prefix { $0.by.index < line.index }.filter { $0.backend == line[.backend] }
-    guard let first = earlier.first, let last = earlier.last, !earlier.contains(where: \.isUp) else { return false }
-    let tookSeveralForUp = (first.by.integer(.active) ?? 0) > 0
-    return tookSeveralForUp && last.by.integer(.active) == 0 && last.at <= first.at + Slack.report
   }
 }

@@ -21,8 +21,6 @@ public struct LeaderTerm: Hashable, Sendable {
   public var isStandbyLeader = false
   /// The last heartbeat of the former leader, if it seems to come after this term began because a clock is wrong.
   public var lateHeartbeat: Instant?
-  /// With such a heartbeat, the line in which the member lost its stream, which dates the former leader's loss.
-  var lostStream: Occurrence?
 }
 
 extension LeaderTerm: Timed {

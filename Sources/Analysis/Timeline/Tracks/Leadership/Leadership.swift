@@ -60,7 +60,12 @@ extension LeadWitnesses {
     switch term.beginning {
     case .bootstrap: return nil
     // A proxy that starts with the cluster waits for its first leader.
-    case .implied: return line.role == .proxy && (followsProxyStart(line) || followsFailedFirstRound(line)) ? nil : line
+    case .implied where line.role == .proxy:
+      let isFirstCheck = !proxies.transitions.prefix { $0.by.index < line.index }.contains {
+        $0.backend == line[.backend]
+      }
+      return isFirstCheck || followsProxyStart(line) || proxies.followsFailedFirstRound(line) ? nil : line
+    case .implied: return line
     case .acquired:
       // An agent that finds its own server writable goes on with it, as after its restart in a paused cluster.
       let wasAlreadyPrimary = line.role == .agent && line.reason == .alreadyPrimary

@@ -11,7 +11,7 @@ extension ClusterTracks {
   /// Whether others still read long after an instant that the member leads.
   public func leads(_ name: String, after instant: Instant) -> Bool {
     // A DCS that regains its quorum keeps a dead leader's lock for longer, so the member's own log counts first.
-    guard servers[name]?.track.shown(at: log.lastAt) != .down, leadership.terms.last?.member == name,
+    guard servers[name]?.track.end.provenState != .down, leadership.terms.last?.member == name,
       let renewed = lastRenewal(by: name, upTo: log.lastAt), renewed > instant
     else { return false }
     // Without a quorum no lock expires.

@@ -83,8 +83,7 @@ struct TermResolver {
       // A former leader that returns after a pause has overwritten the lock.
       let isBack = last.began != nil && terms.contains { $0.member == member }
       let hasPaused = witnesses.recentBeat(of: member, before: line) == nil
-      let takesOver = hasPaused ? isGone || isBack : isGone && !hasJustTakenOver(last, at: line.at)
-      if takesOver { begin(member, .implied, by: line) }
+      if isGone || hasPaused && isBack { begin(member, .implied, by: line) }
     } else if !isGone, witnesses.goesOnLeading(last.member, after: line) {
       // After a freeze, Patroni reports the lock as it had read it before.
       return
@@ -96,14 +95,6 @@ struct TermResolver {
       let isExpired = isMissing && line.at > last.from + ttl
       if line.member == last.member || isExpired { begin(member, .implied, by: line) }
     }
-  }
-
-  /// Whether a member has logged its takeover, and has neither stopped nor had a heartbeat in the minutes since.
-  private func hasJustTakenOver(_ term: LeaderTerm, at instant: Instant) -> Bool {
-    let since = Window(from: term.from, to: instant)
-    return term.began?.member == term.member && term.ended == nil && instant <= term.from + LeadWitnesses.absence
-      && !witnesses.hasStopped(term.member, in: since)
-      && !witnesses.occurrences.contains(.agentHeartbeat, member: term.member, in: since)
   }
 
   /// Without lines of its agent, a promoted server is the leader, unless the leader goes on.
@@ -135,10 +126,9 @@ struct TermResolver {
     guard let beat = witnesses.lastUnbrokenBeat(of: last.member, after: line) else {
       return begin(member, .implied, by: line)
     }
-    guard !witnesses.isSurelyLater(beat, than: promotion) else { return }
-    var term = LeaderTerm(member: member, from: line.at, beginning: .implied, began: line, lateHeartbeat: beat.at)
-    term.lostStream = witnesses.lostStream(before: promotion)
-    terms.append(term)
+    // A clock that is a little ahead lets the last heartbeats of a dead leader seem to follow the promotion.
+    guard beat.at <= promotion.at + witnesses.timing.ttl else { return }
+    terms.append(LeaderTerm(member: member, from: line.at, beginning: .implied, began: line, lateHeartbeat: beat.at))
   }
 
   /// The member that a former primary was given as its upstream before it is promoted again, if no agent tells of it.

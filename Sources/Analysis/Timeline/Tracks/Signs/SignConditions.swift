@@ -30,7 +30,7 @@ extension ClusterTracks {
   /// Whether the server runs soon after a failed start, which Patroni retries in its next round.
   func startsSoon(after failure: Occurrence) -> Bool {
     guard let member = failure.member else { return false }
-    let soon = servers[member]?.spans.after(failure.at).upTo(failure.at + timing.lateRound) ?? []
+    let soon = servers[member]?.changes.after(failure.at).upTo(failure.at + timing.lateRound) ?? []
     return soon.contains { $0.state == .recovery || $0.state == .primary }
   }
 
