@@ -97,7 +97,7 @@ extension DisturbanceFinder {
       faultEvidence: request.map { [$0] + loss.evidence } ?? loss.evidence,
       request: request,
       isStandby: new.isStandbyLeader,
-      hasPredecessor: request != nil || Unnamed.name(old.member) != nil || hasFollowedAnother(before: new)
+      hasPredecessor: request != nil || old.member != Unnamed.formerPrimary || hasFollowedAnother(before: new)
     )
   }
 

@@ -18,7 +18,9 @@ extension DisturbanceFinder {
       }
       let awaitsCreation = creation.map { occurrences.contains(.bootstrapSucceeded, in: $0) } ?? false
       // `--tail` may have cut off the line of the start, but not the first round of checks.
-      let opening = span.window.to.flatMap { occurrences.first(.proxyServerUp, in: Window(from: $0, to: $0)) }
+      let opening = span.window.to.flatMap { end in
+        occurrences.of(.proxyServerUp, in: Window(from: end, to: end)).first { $0.index > span.by.index }
+      }
       let isBeforeMembers = log.directory.members.compactMap(log.appearance).allSatisfy { $0 > span.window.from }
       let isFirstRound =
         opening.map(tracks.proxies.followsFailedFirstRound) == true && isBeforeMembers

@@ -64,7 +64,9 @@ extension LeadWitnesses {
       let isFirstCheck = !proxies.transitions.prefix { $0.by.index < line.index }.contains {
         $0.backend == line[.backend]
       }
-      return isFirstCheck || followsProxyStart(line) || proxies.followsFailedFirstRound(line) ? nil : line
+      // `Server primary/pg2 is UP … 2 active` shows that the proxy had another primary.
+      let isFirstPrimary = isFirstCheck && line.integer(.active) ?? 1 <= 1
+      return isFirstPrimary || followsProxyStart(line) || proxies.followsFailedFirstRound(line) ? nil : line
     case .implied: return line
     case .acquired:
       // An agent that finds its own server writable goes on with it, as after its restart in a paused cluster.
