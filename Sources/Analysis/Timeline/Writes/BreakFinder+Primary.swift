@@ -133,7 +133,7 @@ extension BreakFinder {
     {
       loss.doubt = max(loss.doubt, min(sign.at, certainAt).seconds(since: trouble.from))
     }
-    if let expiry = unwatchedExpiry(ofLockOf: member, lostAt: loss.window.from), expiry < trouble.to ?? log.lastAt {
+    if let expiry = unwatchedExpiry(ofLockOf: member, in: loss.window), expiry < trouble.to ?? log.lastAt {
       loss.basis = .presumed(.silence)
       loss.doubt += (trouble.to ?? log.lastAt).seconds(since: max(expiry, loss.window.from))
     }
@@ -141,12 +141,15 @@ extension BreakFinder {
   }
 
   /// When a lost primary's lock expired, if another member may have taken over then and no log would show it.
-  private func unwatchedExpiry(ofLockOf member: String, lostAt loss: Instant) -> Instant? {
+  private func unwatchedExpiry(ofLockOf member: String, in absence: Window) -> Instant? {
     guard let agent = tracks.agents[member] else { return nil }
+    let loss: Instant = absence.from
     let expiry: Instant =
       (agent.lastLead(in: Window(from: loss - tracks.timing.ttl, to: loss))?.at ?? loss) + tracks.timing.ttl
     let moment = Window(from: expiry, to: expiry)
-    let isAway: Bool = agent.silence(reaching: expiry)?.to != nil || tracks.store.mayBeCutOffAlone(member, at: expiry)
+    // An outage without an end is outdated in this case; see `OpenOutages`.
+    let wasCutOff: Bool = absence.to != nil && tracks.store.mayBeCutOffAlone(member, at: expiry)
+    let isAway: Bool = agent.silence(reaching: expiry)?.to != nil || wasCutOff
     let isWatched: Bool = log.directory.members.contains { $0 != member && silences.covers($0, during: moment) }
     return isAway && !isWatched ? expiry : nil
   }
