@@ -21,7 +21,7 @@ package struct WriteOutage: Hashable, Sendable, Timed {
 
   /// The seconds for which some link was certainly broken, or clients failed.
   package func certainSeconds(in openOutages: OpenOutages) -> Double {
-    let end = window.to ?? shownUntil(in: openOutages)
+    let end = window.to.map { earliestEnd(near: $0, in: openOutages.log) } ?? shownUntil(in: openOutages)
     var parts = breaks.map { part in
       let to = min(part.window.to ?? end, end)
       return min(max(at, part.certainAt), to).milliseconds..<to.milliseconds
@@ -34,6 +34,13 @@ package struct WriteOutage: Hashable, Sendable, Timed {
     // An edge in the log may be off by a second, but the log's own edges are not.
     let isCut = window.to == nil || beganUnseen(in: openOutages)
     return max(0, min(certain, end.seconds(since: at) - (isCut ? 0 : Slack.stamp)))
+  }
+
+  /// HAProxy's `Server primary/pg2 is UP` without a time may have been written right after the line before it.
+  private func earliestEnd(near end: Instant, in log: IdentifiedLog) -> Instant {
+    let checks: [Occurrence] = log.occurrences.of(.proxyServerUp, in: Window(from: end, to: end))
+    guard let undated = checks.first(where: { !$0.hasTime }) else { return end }
+    return max(at, undated.earliest)
   }
 
   /// Up to when an outage without an end is known to have lasted: while clients fail, or a link is seen to stay broken.
