@@ -184,7 +184,7 @@ let package = Package(
     tests(of: "Model"),
     tests(of: "Parsers", with: ["Analyzer"]),
     tests(of: "Platform"),
-    tests(of: "Reading"),
+    tests(of: "Reading", with: ["Analyzer"]),
     tests(of: "Remediation", with: ["Analyzer"]),
     tests(of: "Reporting", with: ["Analyzer"], exclude: ["Golden"]),
     tests(of: "Monitor", with: ["failscope"]),
