@@ -113,10 +113,12 @@ extension DisturbanceFinder {
     ) {
       $0.kind == .agentHeartbeat ? $0.statedRole == .replica : !$0.isSaidByUpstream
     }
-    let later = Window(from: term.from, to: nil)
+    if occurrences.first(signs, member: term.member, in: .upTo(term.from)) != nil { return true }
+    // `terminating walreceiver process due to administrator command`: the promotion ends a stream from another server.
+    let promotion = Window(from: term.from, to: term.from).widened(bySeconds: Slack.stamp)
+    if occurrences.contains(.replicationReceiverStopped, member: term.member, in: promotion) { return true }
     // Only a former primary has WAL that the new timeline lacks.
-    return occurrences.first(signs, member: term.member, in: .upTo(term.from)) != nil
-      || occurrences.contains(.rewindDiverged, .leaderDemoting, .leaderDemoted, in: later)
+    return occurrences.contains(.rewindDiverged, .leaderDemoting, .leaderDemoted, in: Window(from: term.from, to: nil))
   }
 
   /// The clients' outage in which an unseen change of the leader took place.
