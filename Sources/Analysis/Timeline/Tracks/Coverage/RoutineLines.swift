@@ -62,6 +62,8 @@ struct RoutineLines: Sendable {
     }
     let meanings = steady.compactMap { rounds -> LogCoverage.Interruption? in
       guard let next = rounds.signs.first(after: silence.upperBound - Slack.stamp) else { return nil }
+      // After `--tail`, a busy log begins later than a quiet one, of which nothing is missing in between.
+      if next == rounds.signs.first, !rounds.isStart(next) { return .possibleCut }
       if rounds.isStart(next) {
         // A start of Patroni does not explain a silence if the same source resumed long before that start.
         let firstRound = silence.upperBound...silence.upperBound + PatroniDefaults.loopWait
