@@ -12,7 +12,11 @@ extension TimeResolver {
     var settled: [(Int, [Int64], [TimeBracket?])] = []
     for group in open {
       let brackets = brackets(of: groups[group], witness, neighbours)
-      if let offsets = vote(groups[group], brackets, witness, preferred: [0] + known) {
+      // Lines that only precede or follow the known ones may be of any time, so a zone that nearly fits proves nothing.
+      let isEnclosed: Bool =
+        witness != .source
+        || groups[group].marks.contains { neighbours?.before($0) != nil && neighbours?.after($0) != nil }
+      if let offsets = vote(groups[group], brackets, witness, preferred: [0] + known, mayBeOff: isEnclosed) {
         settled.append((group, offsets, brackets))
       }
     }
@@ -40,7 +44,8 @@ extension TimeResolver {
     _ group: StampGroup,
     _ brackets: [TimeBracket?],
     _ witness: Witness,
-    preferred: [Int64]
+    preferred: [Int64],
+    mayBeOff: Bool
   ) -> [Int64]? {
     var allowed: [TimeBracket] = []
     for (mark, bracket) in zip(group.marks, brackets) {
@@ -52,7 +57,7 @@ extension TimeResolver {
     // Where sources are listed one after the other, neighbouring lines say little.
     if witness == .input, allowed.count(where: \.isSharp) * 2 < allowed.count { return nil }
     if !group.isOpen { return [0] }
-    let winners = ZoneVotes(allowed: allowed).winners(preferred: preferred)
+    let winners = ZoneVotes(allowed: allowed).winners(preferred: preferred, mayBeOff: mayBeOff)
     return winners.isEmpty ? nil : winners
   }
 

@@ -31,8 +31,9 @@ struct ZoneVotes {
   /// The offsets that fit, best first.
   ///
   /// There are several if summer time ends within the log, or if programs in different zones print the same format. Of
-  /// equally good ones, those in `preferred` come first, then whole hours, then those near UTC.
-  func winners(preferred: [Int64]) -> [Int64] {
+  /// equally good ones, those in `preferred` come first, then whole hours, then those near UTC. `mayBeOff` allows for a
+  /// clock that is wrong by up to half an hour, if no zone fits otherwise.
+  func winners(preferred: [Int64], mayBeOff: Bool = true) -> [Int64] {
     var rest = allowed
     var winners: [Int64] = []
     while winners.count < 4, let (offset, votes) = Self.strongest(rest, slack: Self.slack, preferred: preferred) {
@@ -40,7 +41,7 @@ struct ZoneVotes {
       winners.append(offset)
       rest.removeAll { $0.lower - Self.slack <= offset && offset <= $0.upper + Self.slack }
     }
-    guard winners.isEmpty else { return winners }
+    guard winners.isEmpty, mayBeOff else { return winners }
     return Self.strongest(allowed, slack: Self.widestSlack, preferred: preferred).map { [$0.0] } ?? []
   }
 

@@ -74,6 +74,12 @@ extension Observations {
         tracks.coverage.silence(after: last) > max(tracks.clients.longestPause, Horizon.trouble)
       return isSilent ? "; no client has logged a write since \(last.at.timeOfDay)" : nil
     }
-    return "No incident: \(proof)\(early ?? idle ?? "")\(conditions.pastBackOff ?? "")"
+    return "No incident: \(proof)\(early ?? idle ?? "")\(conditions.pastBackOff ?? "")\(rebuild ?? "")"
+  }
+
+  /// The last rebuild of a standby, which is no incident if it was ordered.
+  private var rebuild: String? {
+    guard let copy = tracks.rebuilds.last, copy.at.isDated else { return nil }
+    return "; \(Unnamed.name(copy.member) ?? "a standby") was rebuilt (reinit) at \(copy.at.timeOfDay.prefix(8))"
   }
 }

@@ -49,6 +49,15 @@ package struct TroubleChoice {
     }
     return openIncident.flatMap { reason(for: $0, among: open, hasCure: hasCure) }
       ?? told.first { isNews($0, beside: incident) && !isBackground($0) }
+      ?? troubles.first { endsLog($0, besides: incident) }
+  }
+
+  /// Whether the log ends with its lines, and no incident accounts for them.
+  private func endsLog(_ trouble: RuleEpisode, besides incident: Incident) -> Bool {
+    guard trouble.answer.rank != .harmless, trouble.answer.level ?? .info >= .warning else { return false }
+    guard trouble.last.at != nil, trouble.latest >= log.log.lastAt, !trouble.isPassing else { return false }
+    if isPartOfRecovery(trouble) || isEchoOfLoss(trouble) { return false }
+    return incident.status == .resolved || !isExplained
   }
 
   /// Whether it is a symptom that a rewind, or a start or takeover of the last seconds, is about to end.
