@@ -1397,14 +1397,15 @@ messages:
 
   # Long tasks
   - id: task_reinit
-    meaning: The member is still being rebuilt on request.
+    meaning: The member is still being rebuilt.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: '(?:PAUSE: )?reinitialize in progress$'
+    pattern: '(?:PAUSE: )?reinitializ(?:e|ing due to diverged timelines) in progress$'
     event: agent.task_running
     set: {action: reinit}
     examples:
       - {line: '2026-11-23 02:06:15,284 INFO: reinitialize in progress', fields: {action: reinit}, real: true}
+      - {line: '2025-08-10 21:57:43,740 INFO: reinitializing due to diverged timelines in progress', fields: {action: reinit}}
       - {line: '{"message": "reinitialize in progress", "@timestamp": "2026-11-23 01:54:59,894", "levelname": "INFO", "module": "__main__"}', fields: {action: reinit}, real: true}
   - id: task_clone
     meaning: This member is still copying another member's data.

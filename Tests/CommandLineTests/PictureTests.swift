@@ -5,10 +5,10 @@ import Testing
 struct PictureTests {
   private let sample = "samples/seed-rejoin-failed"
 
-  @Test func theLanesNameThePhasesAndTheirTimelines() throws {
+  @Test func theChartNamesThePhasesAndTheirTimelines() throws {
     let lines = try failscope("timeline --full \(sample)").output.split(separator: "\n")
     let captions = [
-      "promotion": "pg2, 15.1 s, timeline 1 → 3", "read-only window": "pg2, 11.1 s",
+      "promotion": "15.1 s, timeline 1 → 3", "read-only window": "11.1 s",
       "timeline split": "not on timeline 3",
     ]
     for (name, caption) in captions { #expect(lines.contains { $0.hasPrefix(name) && $0.contains(caption) }) }
@@ -23,9 +23,10 @@ struct PictureTests {
 
   @Test func thePageNamesThemToo() throws {
     let page = try failscope("\(sample) --format html").output
-    #expect(page.contains(">promotion, 15.1 s, timeline 1 → 3<") && page.contains(">read-only window, 11.1 s<"))
-    let lanes = page.matches(of: #/class="name"[^>]*>([^<]*)/#).map(\.output.1)
-    #expect(lanes == ["pg1", "pg2", "lock", "proxy", "pooler", "clients"])
+    #expect(page.contains(">15.1 s, timeline 1 → 3<") && page.contains(">11.1 s<"))
+    let names = page.matches(of: #/class="(?:band|mark)">([^<]*)/#).map(\.output.1)
+    let phases = ["detection", "routing outage", "promotion", "read-only window", "timeline split"]
+    #expect(names.map(String.init) == ["clients", "HAProxy", "pg1", "pg2", "DCS"] + phases)
   }
 
   @Test func thePageHasItsTitleOnce() throws {

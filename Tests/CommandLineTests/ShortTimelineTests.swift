@@ -23,11 +23,12 @@ struct ShortTimelineTests {
   @Test func aFailoverHasItsEdgesAndTheEndOfEachLongWait() throws {
     let lines = try failscope("timeline samples/seed-failover --width 80").output.split(separator: "\n")
     let wanted = [
-      "last write before", "is killed", "leader lock", "does not resolve", "timeline 3", "writes work again",
+      "last write before", "exit code 137", "promotion 15.1 s", "read-only window 11.1 s", "does not resolve",
+      "timeline 3", "writes work again; 5 had failed", "Why so long",
     ]
     let places = wanted.compactMap { words in lines.firstIndex { $0.contains(words) } }
     #expect(places.count == wanted.count && places == places.sorted())
-    #expect(lines.count <= 14 && lines[0].hasPrefix("Failover pg1 → pg2"))
+    #expect(lines.count <= 18 && lines[0].hasPrefix("Failover pg1 → pg2"))
     #expect(lines.contains { $0.hasPrefix("21:57:58") && $0.contains("does not resolve") })
   }
 
@@ -121,7 +122,24 @@ struct ShortTimelineTests {
     #expect(page.contains(/loses its replication stream <a class="cite" href="#line=pg2:15@/))
   }
 
-  @Test func everyWordOfTheChartIsExplained() throws {
+  @Test(arguments: ["timeline --full --width 100", "--format html"])
+  func theChartShowsBothPrimariesOfASplitBrain(form: String) throws {
+    let text = try failscope("\(form) samples/stalled-leader").output
+    let labels = ["writes work", "no server", "primary, Patroni hangs", "second primary", "lock: till-2"]
+    #expect(labels.filter { !text.contains($0) } == [])
+  }
+
+  @Test func theChartHasOneBandForEachComponent() throws {
+    let lines = try failscope("timeline --full samples/etcd-quorum-loss").output.split(separator: "\n")
+    #expect(lines[3..<8].map { $0.prefix { $0 != " " } } == ["clients", "HAProxy", "pg1", "pg2", "etcd"])
+  }
+
+  @Test func aPausedClusterIsARowBeforeTheFault() throws {
+    let lines = try failscope("timeline samples/paused-cluster").output.split(separator: "\n")
+    #expect(lines[1].contains(/−9 s +the cluster is paused/))
+  }
+
+  @Test func everyStateOfTheTracksIsExplained() throws {
     let output = try failscope("timeline samples/etcd-quorum-loss samples/ordinary-stack --json").output
     let tracks = try #require(JSONValue(parsing: output.utf8)?["clusters"]?.elements).flatMap {
       $0["tracks"]?.elements ?? []

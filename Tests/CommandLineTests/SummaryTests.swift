@@ -31,18 +31,21 @@ struct SummaryTests {
   }
 
   @Test(.sweep, arguments: Sample.allCases.sample(2))
-  func oneIncidentTakesAtMost4kB(sample: Sample) throws {
+  func oneIncidentIsShort(sample: Sample) throws {
     let count = try summary("samples/\(sample.rawValue)")["incidents"]?.elements?.count ?? 0
     for form in ["summary", "markdown --short", "jira --short"] {
       let outcome = try failscope("samples/\(sample.rawValue) --format \(form)" + (count > 1 ? " --incident 1" : ""))
-      #expect(outcome.status == 0 && (100...4_000).contains(outcome.output.utf8.count), "\(form)")
+      #expect(
+        outcome.status == 0 && (100...(form == "summary" ? 6_000 : 4_000)).contains(outcome.output.utf8.count),
+        "\(form)"
+      )
     }
   }
 
   @Test func longNamesDoNotBurstIt() throws {
     let log = try Repository.text(failover).replacing(/pg([12])/) { "pg\($0.1)" + String(repeating: "x", count: 60) }
     let text = try failscope("--format summary", input: .text(log)).output
-    #expect(text.contains("Failover") && text.utf8.count <= 4_000)
+    #expect(text.contains("Failover") && text.utf8.count <= 6_000)
   }
 
   @Test func tailEndsWithTheSummaryOfAnalyze() throws {
@@ -73,7 +76,9 @@ struct SummaryTests {
 
   @Test func pastedTextHasAnOrderAndNoTime() throws {
     let moments = try #require(summary("samples/seed-rejoin-failed")["incidents"]?[0]?["timeline"]?.elements)
-    #expect(moments.last?["at"] == .null && moments.dropLast().allSatisfy { $0["at"] != .null })
+    let split = try #require(moments.firstIndex { $0["phase"] == "timeline_split" })
+    let end = try #require(moments.firstIndex { $0["text"]?.string?.hasPrefix("writes work again") == true })
+    #expect(moments[split]["at"] == .null && moments[end]["at"] != .null && end < split)
   }
 
   @Test func oneOfSeveralIncidentsIsChosen() throws {
@@ -90,6 +95,17 @@ struct SummaryTests {
     #expect(title.hasSuffix(" without writes (1 more incident)") && told["now"]?.string?.contains("over") == false)
     #expect(try failscope("\(logs) --format markdown --short").output.contains("\(title)\n"))
     #expect(try failscope("\(logs) --format html").output.contains("<title>\(title)</title>"))
+  }
+
+  @Test func aScriptGetsCountsBoundsAndPrevention() throws {
+    let over = try #require(summary("samples/seed-failover")["incidents"]?[0])
+    let bounds = ["write_outage_min_s", "write_outage_s", "write_outage_max_s"].compactMap { over[$0]?.number }
+    #expect(bounds.count == 3 && bounds == bounds.sorted())
+    #expect(over["failed_writes"] == 5 && over["write_outage_so_far_s"] == .null)
+    #expect(over["prevention"]?.elements?.contains { $0["code"] == "set_connect_timeout" } == true)
+    let open = try #require(summary("samples/paused-reset")["incidents"]?[0])
+    #expect(open["write_outage_s"] == .null && open["write_outage_max_s"] == .null)
+    #expect(open["write_outage_so_far_s"]?.number.map((130.0...135).contains) == true)
   }
 
   @Test func theSummarySaysWhoseWritesWereCounted() throws {

@@ -57,7 +57,7 @@ struct TimelineTests {
 
   @Test(arguments: ["terminal", "json"]) func redactsRowsAndChart(format: String) throws {
     let output = try failscope("timeline samples/seed-failover --redact all --format \(format)").output
-    #expect(output.contains("takes the leader lock"))
+    #expect(output.contains("accepts writes"))
     #expect(!output.contains("pg2") && !output.contains("192.168.100."))
   }
 
@@ -80,7 +80,7 @@ struct TimelineTests {
     _ = try scratch.write(Repository.text(failover), to: "timeline")
     var program = BuiltProgram(["timeline", "timeline"])
     program.directory = scratch.url
-    #expect(try program.run().output.contains("takes the leader lock"))
+    #expect(try program.run().output.contains("pg2 Patroni     takes over"))
   }
 
   @Test(.slow) func aLongLogKeepsTheSpansOfDiscardedLines() throws {
@@ -106,6 +106,6 @@ struct TimelineTests {
       _ = try scratch.write(line, to: "\(host)/var/log/postgresql/postgresql-Mon.log")
     }
     let output = try failscope(["timeline", "--full", scratch.url.path]).output
-    #expect(output.contains("server db1") && output.contains("server db2"))
+    #expect(output.contains("db1 PostgreSQL") && output.contains("db2 PostgreSQL"))
   }
 }

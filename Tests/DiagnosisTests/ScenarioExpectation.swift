@@ -5,7 +5,7 @@ import Reporting
 /// One expectation of a scenario, checked against a report.
 ///
 /// `key[2]` speaks of the second incident, `key` of the first. Alternatives are separated by `|`, several codes by commas.
-/// `findings` names some of the findings, `all_findings` all of them. In `screen` and `full`, ` … ` stands for any text.
+/// `findings` names some of the findings, `all_findings` all of them. In `screen`, `full` and `timeline`, ` … ` stands for any text.
 struct ScenarioExpectation {
   let key: String
   let index: Int
@@ -33,8 +33,11 @@ struct ScenarioExpectation {
       let meanings = report.notable.map(\.meaning)
       return meanings.contains { $0.contains(value) } == (key == "notable") ? [] : ["\(key) \(value): \(meanings)"]
     case "has_noise": return one(of: "\(report.notable.contains { $0.noise == true })")
-    case "screen", "no_screen", "full":
-      let screen = terminal(report, options: TerminalOptions(width: 600, isBrief: key != "full"))
+    case "screen", "no_screen", "full", "timeline":
+      let options = TerminalOptions(width: 600, isBrief: key != "full")
+      let screen =
+        key == "timeline"
+        ? ClusterStory.all(in: report, timelines: []).shortText(options) : terminal(report, options: options)
       let rest = value.split(separator: " … ").reduce(Optional(screen[...])) { rest, words in
         rest?.firstRange(of: words).map { screen[$0.upperBound...] }
       }

@@ -220,7 +220,8 @@ extension Report {
     let summary = summaryJSON(self)
     let texts = [
       ("screen", terminal(self, options: TerminalOptions(width: 600, isBrief: true))), ("summary", summary),
-      ("ticket", markdown(self, isShort: true).replacing(/&[a-z]+;/, with: "")), ("jira", jira(self, isShort: true)),
+      ("ticket", markdown(self, isShort: true).replacing(/&[a-z]+;|<\/?code>/, with: "")),
+      ("jira", jira(self, isShort: true)),
     ].map { (format: $0, letters: letters($1)) }
     let document = try? JSONSerialization.jsonObject(with: Data(summary.utf8)) as? [String: Any]
     var found = document?["status"] as? String == verdict.status.rawValue ? [] : ["the summary has another status"]

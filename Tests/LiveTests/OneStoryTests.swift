@@ -65,8 +65,9 @@ struct OneStoryTests {
     guard let first = named.plan?.first else { return [] }
     let live = LiveScreen(state: state, view: ViewState(), size: ScreenSize(columns: 200, rows: 200))
     var texts = [
-      ("screen", terminal(report, options: TerminalOptions(isBrief: true))), ("summary", summaryJSON(report)),
-      ("markdown", markdown(report, isShort: true).replacing(/&#\d+;/, with: "")), ("jira", jira(report)),
+      ("screen", terminal(report, options: TerminalOptions(isBrief: true))),
+      ("summary", JSONValue(parsing: summaryJSON(report).utf8)?["next_steps"]?.line ?? ""),
+      ("markdown", markdown(report, isShort: true).replacing(/&#\d+;|<\/?code>/, with: "")), ("jira", jira(report)),
       ("agent", agentText(report)),
       ("live", live.lines.map(\.text).joined()),
     ]

@@ -62,7 +62,7 @@ struct HTMLTests {
     let page = html(report)
     #expect(page.contains("id=\"incident-1\"") && page.contains("id=\"incident-2\""))
     #expect(page.contains("href=\"#incident-2\""))
-    #expect(page.matches(of: #/id="lanes-1-outage"/#).count == 1)
+    #expect(page.matches(of: #/class="chart"/#).count == 1)
   }
 
   @Test func lostWritesAreRedAfterTheRecovery() {
@@ -89,12 +89,6 @@ struct HTMLTests {
     incident.timelineFrom = nil
     incident.timeline.removeAll { $0.kind == EventKind.timelineSelected.rawValue }
     #expect(incident.bars.allSatisfy { $0.timelines == nil })
-  }
-
-  @Test("A mark's shape tells good from bad without colour")
-  func shapes() {
-    let tones = [MarkTone.good, .bad, .turn, .plain]
-    #expect(Set(tones.map(\.shape)).count == tones.count)
   }
 
   /// Names of elements that the page never writes itself.

@@ -59,6 +59,7 @@ struct TicketReader {
     }
     // A wide net: none of these signs may stand unescaped anywhere but where the report puts it.
     let own = line.replacing("- [ ]", with: "").replacing("<span>$</span>", with: "")
+      .replacing(#/`[A-Za-z0-9 \-_./=,'()]+`/#, with: " ")
     for sign in ["`", "[", "]", "$", "@", "{{", "://", "www.", "~~", "&lt;script"] where own.contains(sign) {
       if sign == "&lt;script" { continue }
       problems.append("\(sign): \(own.prefix(160))")

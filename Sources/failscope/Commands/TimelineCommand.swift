@@ -18,8 +18,8 @@ struct TimelineCommand: ParsableCommand {
     abstract: "List what happened, as for a post-mortem.",
     usage: "failscope timeline [<options>] [<path> ...]",
     discussion: """
-      Each incident gets about a dozen rows from the logs of all programs, its cause, and whether data was lost. With \
-      --full, there is a row for each event with its line, below a chart of the states and phases.
+      Each incident gets about a dozen rows with its phases, its cause, why it took so long, and whether data was lost. \
+      With --full, there is a row for each event with its line, below a chart of the components and phases.
 
       EXAMPLES:
         docker compose logs | failscope timeline

@@ -100,9 +100,7 @@ extension RootCauseReader {
 
   private var restart: Hypothesis? {
     let window = Window(from: facts.start - facts.tracks.timing.ttl, to: facts.start + facts.tracks.timing.round)
-    let request =
-      facts.first(.restartOrder, of: facts.subject, in: window)
-      ?? facts.first(.restartOrder, in: window).flatMap { $0.role == .operation || $0.member == nil ? $0 : nil }
+    let request = facts.tracks.restartOrder(for: facts.subject, in: window)
     guard facts.change == nil, let member = request?.member ?? facts.subject else { return nil }
     var cause = Hypothesis(.operatorRestart, member: member, component: facts.tracks.manager.component)
     cause.support(0.9, by: [request]) { "A restart of \(member) was requested just before." }

@@ -109,6 +109,27 @@ extension LossSigns {
     .replaced: "it was replaced, as in a rolling update",
   ]
 
+  /// The request to stop a container that was killed when its grace period had ended.
+  private func stopOrder(before exit: Occurrence) -> Occurrence? {
+    guard exit[.code] == "137", loss.memoryKiller == nil else { return nil }
+    let grace = Window(from: exit.earliest - ServerTime.shutdown, to: exit.latest)
+    // A pasted command has no time, only a place before the exit.
+    let pasted: Occurrence? = facts.last(.stopOrder, of: member, in: .upTo(exit.latest)).flatMap {
+      facts.tracks.coverage.hasTime($0) ? nil : $0
+    }
+    guard let order = facts.last(.stopOrder, of: member, in: grace) ?? pasted, order.index < exit.index else {
+      return nil
+    }
+    let hasRestarted: Bool = facts.first(.launch, of: member, in: Window(from: order.at, to: exit.earliest)) != nil
+    return hasRestarted ? nil : order
+  }
+
+  /// Only a server whose log is here shows that it never began to shut down.
+  private var reasonForKill: String {
+    let isIgnored: Bool = hasServerLog && loss.anyShutdown == nil && loss.agentStopping == nil && !mayLackOrders
+    return isIgnored ? " because it ignored the stop signal" : " because it did not stop in time"
+  }
+
   private var containerStopped: Hypothesis {
     var cause = Hypothesis(.containerStopped, member: member, component: loss.isPod ? "kubernetes" : "docker")
     let end = loss.exit?.reason == .unit ? nil : loss.exit
@@ -118,7 +139,10 @@ extension LossSigns {
         loss.unorderedShutdown == nil ? "\(member) was killed" : "the container or service of \(member) was stopped"
     }
     let isSignalled = end?[.code] == "137" || end?[.code] == "143"
-    cause.support(isSignalled ? 0.88 : 0.8, by: [end]) { "\(member)'s container \(end?.ending ?? "stopped")." }
+    let order: Occurrence? = end.flatMap(stopOrder)
+    cause.support(isSignalled ? 0.88 : 0.8, by: [end, order]) {
+      "\(member)'s container \(end?.ending ?? "stopped")\(order == nil ? "" : reasonForKill)."
+    }
     if let removal = loss.removal, let why = Self.removals[removal.reason ?? .other] {
       cause.support(0.85, by: [removal]) { "\(member)'s pod was deleted: \(why)." }
     }

@@ -36,10 +36,8 @@ extension FindingDetectors {
     for reason in Self.relevant {
       if let line = refused.because(reason)?.first { return (member, words(of: member, line), line) }
     }
-    let only = facts.tracks.synchronousStandbys(upTo: facts.milestones.faultAt ?? facts.start).flatMap {
-      names -> String? in
-      guard !names.contains(member), member != facts.oldPrimary else { return nil }
-      return names.isEmpty ? "there was none" : "only \(names.joined(separator: ", "))"
+    let only = facts.synchronousStandbys(besides: member).map { names in
+      names.isEmpty ? "there was none" : "only \(names.joined(separator: ", "))"
     }
     let words =
       only.map { "\(member) was not a synchronous standby (\($0))" }

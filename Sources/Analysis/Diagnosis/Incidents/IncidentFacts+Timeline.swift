@@ -52,6 +52,12 @@ extension IncidentFacts {
     return hasWoken ?? tracks.hasLostLockInStandstill(member, in: window) ? member : nil
   }
 
+  /// The synchronous standbys at the fault; nil without synchronous mode, or if the member was one of them or led.
+  func synchronousStandbys(besides member: String) -> [String]? {
+    let names: [String]? = tracks.synchronousStandbys(upTo: milestones.faultAt ?? start)
+    return member == oldPrimary || names?.contains(member) == true ? nil : names
+  }
+
   /// The last line in which the DCS refuses an agent's request.
   var storeRefusal: Occurrence? { episode(.storeRefusal)?.last }
 

@@ -82,6 +82,7 @@ struct IncidentWords {
       (isDualProven ? "Two primaries" : "Probably two primaries") + (bothPrimaries.map { ": \($0)" } ?? "")
         + (facts.draft.changes.count > 1 ? ", leader" + move : "")
     case .primaryOutage where rootCause.code == .diskFull: "Disk full" + place
+    case .primaryOutage where rootCause.code == .proxyRestart: "Proxy down"
     case .primaryOutage where isFailing && primary != nil && facts.conditions.restartingLeader == facts.oldPrimary:
       "\(primary ?? "") is still starting"
     case .primaryOutage:

@@ -7,15 +7,18 @@ struct Outline: Hashable, Sendable {
     let kind: Disturbance.Kind
     let member: String?
     let isShortage: Bool
+    /// A clean shutdown is another fault than a kill or a crash of the same server.
+    private let isShutdown: Bool
 
     /// Nil for a change of the leader or a stop of the whole stack, each of which has its own story.
     fileprivate init?(of draft: IncidentDraft) {
       guard draft.changes.isEmpty, draft.stackStop == nil else { return nil }
       let parts = draft.disturbances
-      let main =
-        parts.first(where: \.stopsWrites) ?? parts.first(where: \.isTrigger) ?? parts.first { $0.kind != .client }
-        ?? parts[0]
+      // A leader that loses the DCS stops its server, too, but only as an effect.
+      let origin = parts.first { $0.kind == .leaderWithoutStore } ?? parts.first(where: \.stopsWrites)
+      let main = origin ?? parts.first(where: \.isTrigger) ?? parts.first { $0.kind != .client } ?? parts[0]
       (kind, member) = (main.kind, main.member)
+      isShutdown = main.stopsWrites && main.evidence.first.map(Sign.shutdown.fits) == true
       isShortage = main.isShortage || kind == .poolerFailing && main.evidence.allSatisfy { $0.reason == .tooMany }
     }
 

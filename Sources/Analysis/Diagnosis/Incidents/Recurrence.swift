@@ -42,7 +42,8 @@ struct Recurrence: ReadsObservations {
 
   private func outline(of draft: IncidentDraft) -> Outline {
     let onset = Window(from: draft.start, to: draft.start).widened(bySeconds: Slack.report)
-    return Outline(of: draft, isRequested: observations.tracks.first(.restartOrder, in: onset) != nil)
+    let order = observations.tracks.restartOrder(for: draft.disturbances.first?.member, in: onset)
+    return Outline(of: draft, isRequested: order != nil)
   }
 
   /// The events that stay after a cut may show the last rounds of a finished incident once more.

@@ -9,7 +9,10 @@ extension CorrelatedLog {
     // Any trouble of the primary may have cost the proxy its server, and more than once.
     let outages = dated.filter { $0.kind != .replicaOutage && $0.kind != .lastingTrouble }
     let losses = outages.isEmpty && conditions.undatedFailover == nil ? landmarks.losses : []
-    let ofProxy = outages.filter { $0.kind == .routingOutage || $0.rootCause.code == .unknown }
+    let ofProxy = outages.filter { incident in
+      let causes = [incident.rootCause] + (incident.otherOutages ?? []).map(\.cause)
+      return incident.kind == .routingOutage || causes.contains { [.unknown, .proxyRestart].contains($0.code) }
+    }
     let possibleRestarts = ofProxy.reduce(tracks.stackStops.count) { $0 + max(1, $1.impact.writeOutages.count) }
     let restarts = landmarks.restarts.count > possibleRestarts ? landmarks.restarts : []
     guard !losses.isEmpty || !restarts.isEmpty else { return nil }

@@ -126,12 +126,23 @@ extension PhaseReader {
     let recovery = (facts.draft.outages.first { $0.window.contains(last) }?.window.to ?? facts.draft.serviceEnd).map {
       Edge($0)
     }
-    guard let member else { return recovery }
-    let window = Window(from: last, to: nil)
-    let writable = facts.tracks.servers[member]?.openings.within(window).first
     // A proxy prints whole seconds, so its DOWN can seem to come before the last write that it let through.
-    let down = facts.tracks.proxies.firstDown(of: member, in: Window(from: max(from, last - Slack.stamp), to: nil))
-    let edges = [writable.map { Edge($0.from, by: $0.began) }, down.map { Edge($0.by) }].compactMap { $0 }
+    let later = Window(from: max(from, last - Slack.stamp), to: nil)
+    // The standby may be reached under another member's name, as when it has taken over that member's address.
+    let emptied = facts.draft.all(.routing).first {
+      later.contains($0.start) && $0.start < recovery?.at ?? facts.log.lastAt
+    }
+    .map { Edge($0.start, by: $0.evidence.first) }
+    // A write that fails for another reason has reached no server.
+    let next = facts.tracks.clients.writesFailed.first(after: last + Slack.stamp).flatMap { failure in
+      failure.reason != .readOnly && failure.at < recovery?.at ?? failure.at ? Edge(failure) : nil
+    }
+    guard let member else { return [emptied, next].compactMap { $0 }.min { $0.at < $1.at } ?? recovery }
+    let writable = facts.tracks.servers[member]?.openings.within(Window(from: last, to: nil)).first
+    let down = facts.tracks.proxies.firstDown(of: member, in: later)
+    let edges = [writable.map { Edge($0.from, by: $0.began) }, down.map { Edge($0.by) }, emptied, next].compactMap {
+      $0
+    }
     return edges.min { $0.at < $1.at } ?? recovery
   }
 }

@@ -30,8 +30,10 @@ struct StoryFolding {
   private static let neverFolded: Set<EventKind> = [
     .leaderAcquired, .serverReady, .timelineSelected, .runtimeExited, .operatorCommand, .proxyServerUp,
     .proxyServerDown, .proxyNoServer, .agentHeartbeat, .serverParameterChanged, .clientWriteSucceeded,
-    .clusterMemberListed,
+    .clusterMemberListed, .serverBackendCrashed,
   ]
+  /// A program logs these once for each of its listeners or parts.
+  private static let loggedByParts: Set<EventKind> = [.proxyStopping, .proxyStarting, .poolerStopping, .dcsStopping]
   /// The sentences of these do not name their reason.
   private static let withoutReason: Set<EventKind> = [.poolerLoginFailed, .agentServerUnresponsive]
 
@@ -74,7 +76,8 @@ struct StoryFolding {
       let isNewMessage = latest[key]?.messages[message] ?? 0 < folds[index].count
       let agrees = differing.allSatisfy { line[$0] == nil || folds[index].first[$0] == nil }
       // HAProxy prints a change to its console and to syslog.
-      let isCopy = line.role == .proxy && line[.backend] != nil && distance <= Slack.step
+      let isRepeated = line.role == .proxy && line[.backend] != nil || Self.loggedByParts.contains(line.kind)
+      let isCopy = isRepeated && distance <= Slack.step
       if isCopy || isNewMessage && agrees && distance <= Slack.report && new.sentence == folds[index].sentence {
         latest[key]?.messages[message, default: 0] += 1
         folds[index].rank = max(folds[index].rank, new.rank)

@@ -19,7 +19,9 @@ enum StoryRank: Comparable {
     // Patroni dumps pg_controldata before and after each step of a repair, which tells of no further shutdown.
     let isDump = occurrence.role == .agent && [.serverWasInterrupted, .serverWasShutDown].contains(occurrence.kind)
     let isRoutineEnd = occurrence.kind == .poolerServerClosed && Self.routineEnds.contains(occurrence.reason ?? .other)
-    self = isList || isDump || isRoutineEnd ? .omitted : Self.ranks[occurrence.kind.number]
+    // `Exception when working with leader` only says that the leader did not answer yet.
+    let isRetry = occurrence.kind == .rewindImpossible && occurrence.reason == .unreachable
+    self = isList || isDump || isRoutineEnd || isRetry ? .omitted : Self.ranks[occurrence.kind.number]
   }
 
   init(of row: TimelineEntry) {

@@ -130,7 +130,7 @@ enum StoryWords {
     .faultAuthentication: "a login[ of {user}] is refused on {who}[: {because}]",
     .faultWatchdog: "the watchdog of {who} does not work[: {error}]",
     .faultArchiving: "{who} cannot archive WAL",
-    .faultConfiguration: "{who} has a wrong setting[: {error}]",
+    .faultConfiguration: "{who} cannot apply a setting[: {error}]",
     .faultOther: "{who} reports an error[: {error}]",
     // What clients met.
     .clientWriteFailed: "write fails[: {because|error}]",
@@ -190,6 +190,9 @@ enum StoryWords {
     .cloneDataRemoved: ["renamed": "the data directory of {who} is renamed"],
     .faultConnectionsExhausted: ["pool": "{program} takes a connection from its reserve pool"],
     .faultOutOfMemory: ["shared_memory": "no shared memory left on {who}"],
+    .runtimeStateChanged: [
+      "stopping": "{name|who} is told to stop", "killing": "{name|who} is sent a signal[ ({signal})]",
+    ],
     .runtimeExited: ["137": "{name|who} is killed (exit code 137)"],
     .proxyServerDown: ["drain": "{program} sends no new connections to {backend}/{server}"],
   ]
@@ -207,7 +210,7 @@ enum StoryWords {
 
   static func sentence(for occurrence: Occurrence, without hidden: Set<Field> = []) -> String {
     let exception = exceptions[occurrence.kind].flatMap { own in
-      [Field.reason, .action, .code].lazy.compactMap { own[occurrence[$0] ?? ""] }.first
+      [Field.reason, .action, .code, .state].lazy.compactMap { own[occurrence[$0] ?? ""] }.first
     }
     return (exception ?? sentences[occurrence.kind] ?? turns[occurrence.kind]).map(SentenceTemplate.init)?.filled(
       from: occurrence,

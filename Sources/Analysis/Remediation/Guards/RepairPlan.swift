@@ -50,7 +50,9 @@ extension RepairState {
 
   /// A restart can make a member replicate again, unless its login is refused, it gets no connection or a setting is wrong.
   private var canRestartHelp: Bool {
-    codes.contains(.replicationBroken) && !isLoginRefused && !cannotConnect && startFailure != .environment
+    // A rebuild or a rewind that is under way ends with a start of its own.
+    guard codes.contains(.replicationBroken), !isRepairOrdered else { return false }
+    return !isLoginRefused && !cannotConnect && startFailure != .environment
   }
 
   /// A stopped member is started; its data is replaced only if it is known to be unusable.

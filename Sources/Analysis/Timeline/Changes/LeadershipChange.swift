@@ -167,7 +167,16 @@ extension DisturbanceFinder {
       return request?[.scheduledAt] == nil ? request ?? step : step
     }
     let completed = occurrences.first(.operatorCompleted, member: new.member, in: window.widened(bySeconds: Slack.peer))
-    let announced = new.began.flatMap { $0.announcesLeader && $0.action == .switchover ? $0 : nil }
+    let announced = new.began.flatMap { $0.announcesLeader && endsWorkingTerm($0, of: old.member) ? $0 : nil }
     return (completed ?? announced).map { requests.last ?? $0 }
+  }
+
+  /// `patronictl failover` also replaces a dead leader, but it first lists the members as they are.
+  private func endsWorkingTerm(_ answer: Occurrence, of leader: String) -> Bool {
+    if answer.action == .switchover { return true }
+    let command: Occurrence? = occurrences.of(.operatorCommand).before(index: answer.index).last
+    let row: Occurrence? = occurrences.of(.clusterMemberListed, member: leader).before(index: answer.index).last
+    guard let command, let row, row.index > command.index else { return false }
+    return row.statedRole == .leader && row.state == .running
   }
 }

@@ -91,7 +91,11 @@ public struct MemberLoss: ReadsChanges {
     agentExit = exits.first { $0.isOfAgentUnit && $0[.code] != "0" && $0[.code] != "143" }
     anyShutdown = occurrences.first(.serverShutdownRequested, member: member, in: around)
     let order = occurrences.of(Self.orders, member: member, in: around).first
-    let isOrdered = anyShutdown.flatMap { stop in order.map { $0.at <= stop.at + Slack.signal } } == true
+    // For a rebuild, Patroni stops the server first, and then logs `Removing data directory`.
+    let isOrdered =
+      anyShutdown.flatMap { stop in
+        order.map { $0.at <= stop.at + ($0.kind == .cloneDataRemoved ? Slack.report : Slack.signal) }
+      } == true
     unorderedShutdown = isOrdered ? nil : anyShutdown
     let failedContacts = occurrences.of(.candidatePeerUnreachable, .replicationConnectFailed, in: around).filter {
       let isAboutMember = $0.member != member && ($0[.member] ?? member) == member

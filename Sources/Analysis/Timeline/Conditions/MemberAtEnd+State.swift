@@ -55,7 +55,7 @@ extension MemberAtEnd {
 
   /// Whether the log ends before the member's next line is overdue.
   private var isHeardAtEnd: Bool {
-    guard let lastHeardAt else { return false }
+    guard let lastHeardAt, !isToldToStop else { return false }
     // All members have the same log settings, as a rule.
     if let agent = tracks.agents[member], agent.isHeard, tracks.agents.values.contains(where: \.isRegular) {
       return log.lastAt <= lastHeardAt + agent.pace.overdue
@@ -66,6 +66,14 @@ extension MemberAtEnd {
     if tracks.coverage.inFiles.agents.contains(member) { return false }
     // PostgreSQL alone logs its checkpoints, and repmgrd its status, every five minutes.
     return log.lastAt <= lastHeardAt + 2 * Horizon.lately
+  }
+
+  /// Whether a notice such as supervisord's `received SIGTERM` follows the agent's last round.
+  private var isToldToStop: Bool {
+    guard let round = tracks.agents[member]?.heartbeats.last, listed == nil else { return false }
+    let order: Occurrence? = tracks.last(.stopOrder, of: member, in: Window(from: round.at, to: nil))
+    guard let order, order.index > round.index, tracks.coverage.hasTime(order) else { return false }
+    return order[.name] == nil || order.isOfAgentUnit
   }
 
   /// Whether Patroni has stopped, or is silent in a way that shows the member's loss.

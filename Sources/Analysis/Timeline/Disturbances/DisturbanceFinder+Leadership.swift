@@ -58,7 +58,7 @@ extension DisturbanceFinder {
   /// A leader that promotes itself again had not been primary, and a release without a successor leaves no primary.
   func unseenInterruptions() -> [Disturbance] {
     let held = occurrences.of(.leaderAcquired).filter { $0.reason == .held }
-    let anew = held.prefix(1).compactMap { lock -> Disturbance? in
+    let promoted = held.prefix(1).compactMap { lock -> Disturbance? in
       // The leader of a standby cluster is promoted on purpose, and a standby has only just got the lock.
       guard let member = lock.member, let history = tracks.servers[member], lock.statedRole != .standbyLeader,
         ![.standbyLeader, .replica].contains(tracks.agents[member]?.heartbeats.last(upTo: lock.at)?.statedRole),
@@ -71,11 +71,27 @@ extension DisturbanceFinder {
       let from = isWatched ? min(heard, lock.at) : max(heard, lock.at - tracks.timing.round)
       return Disturbance(.primaryInterruption, of: member, in: Window(from: from, to: back), by: [lock])
     }
+    let anew = promoted.isEmpty ? [restartAtBeginning].compactMap(\.self) : promoted
     guard let last = leadership.terms.last else { return anew }
     if let down = leaderFoundDown(last) { return anew + [down] }
     guard let end = last.ended, end.kind == .leaderReleased, tracks.servers[last.member]?.changes.isEmpty != false
     else { return anew }
     return anew + [Disturbance(.primaryInterruption, of: last.member, in: Window(from: end.at, to: nil), by: [end])]
+  }
+
+  /// A leader whose log begins with its restart, while a standby had named it as the leader just before.
+  private var restartAtBeginning: Disturbance? {
+    guard let lock = occurrences.of(.leaderAcquired).first, let member = lock.member,
+      let back = tracks.servers[member]?.openings.first?.from, back >= lock.at
+    else { return nil }
+    let before = Window(from: lock.at - tracks.timing.ttl, to: lock.at)
+    guard let beat = occurrences.last(.agentHeartbeat, in: before), beat.member != member,
+      beat[.leader].flatMap(log.directory.canonical) == member
+    else { return nil }
+    let since = Window(from: beat.at, to: lock.at)
+    guard let start = occurrences.first(.serverStartRequested, member: member, in: since) else { return nil }
+    let stop: Occurrence = tracks.first(.stopOrder, of: member, in: Window(from: beat.at, to: start.at)) ?? start
+    return Disturbance(.primaryInterruption, of: member, in: Window(from: stop.at, to: back), by: [stop, lock])
   }
 
   /// A member creates a new cluster although there had been one; a standby leader only copies its upstream again.

@@ -77,7 +77,7 @@ extension ReplicaTrouble {
     let window = Window(from: instant - tracks.timing.retryTimeout, to: instant + tracks.timing.retryTimeout)
     let wider = window.widened(bySeconds: tracks.timing.slowRound)
     let requests = occurrences.of(.operatorRequested, .operatorCommand, in: wider)
-    let isRequested = requests.contains { [.reinit, .restart].contains($0.action) }
+    let isRequested = requests.contains { [.reinit, .restart].contains($0.action) && tracks.mayConcern($0, member) }
     // A restart to follow a new leader that never ends is trouble all the same.
     let followsNewLeader =
       occurrences.of(.agentTaskRunning, member: member, in: window).contains { $0.reason == .follow }

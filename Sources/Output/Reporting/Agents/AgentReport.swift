@@ -92,7 +92,7 @@ struct AgentPage {
     heading(summary.title)
     line("Began: \(startText(incident.startedAt)) \(zoneName)")
     line("Root cause: \(report.store.label(incident.rootCause.headline))")
-    for row in summary.timeline.rows { line(row.filter { !$0.isEmpty }.list(separator: " | ")) }
+    for row in summary.timeline.cells { line(row.filter { !$0.isEmpty }.list(separator: " | ")) }
     for answer in summary.answers { line("\(answer.label) \(answer.text)") }
   }
 

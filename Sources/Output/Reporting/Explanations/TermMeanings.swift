@@ -150,36 +150,37 @@ let terms: Glossary = """
     Its lines tell of exits, kills and reboots.
     See component
   agent: The program that manages a member's PostgreSQL, usually Patroni
-    Its lane in the chart is running, stopped, detached (PostgreSQL runs on without it), silent (it logs no rounds) or
+    Its track is running, stopped, detached (PostgreSQL runs on without it), silent (it logs no rounds) or
     failing.
     See patroni, lane
-  lane: A row of the chart, with the states of one subject over time
+  lane: A track in the JSON of the timeline, with the states of one subject over time
     The subjects are writes, pooler, route, lock, server, agent, start, replication, synchrony, dcs and dcs_member.
+    The chart joins the tracks of one component into a band.
     See presumed
   presumed: A state that no line shows, but that follows from other lines
     The chart marks it with a question mark, and the JSON names the inference.
     See lane
-  writes: The lane that shows whether clients could write
+  writes: The track that shows whether clients could write
     Its values are work and fail.
     See lane, write_outage
-  route: The lane of the way through the proxy to the primary
+  route: The track of the way through the proxy to the primary
     Its value no_server says that the backend for writes had no server that was UP.
     See lane, proxy
-  server: The lane of a member's PostgreSQL
+  server: The track of a member's PostgreSQL
     Its values are primary, standby, starting, stopping, down, unresponsive, and running if the role is not known.
     See lane
-  start: The lane that shows a member whose PostgreSQL cannot start
+  start: The track that shows a member whose PostgreSQL cannot start
     Its only value is failing. A pooler is failing while it turns clients away.
     See lane, start_failed
-  synchrony: The lane of a primary's synchronous standbys
+  synchrony: The track of a primary's synchronous standbys
     Its values are served, waiting (commits hang), joined (perhaps too few standbys) and dropped (commits need no
     standby).
     See lane, sync_standby
   dcs_member: One server of the DCS, such as one of three etcd servers
-    Its lane in the chart is running, starting or down.
+    Its track is running, starting or down.
     See dcs, quorum
   restoring: A replica fetches WAL from the archive, and not from the primary
-    The other values of its lane are streaming, waiting, broken and diverged.
+    The other values of its track are streaming, waiting, broken and diverged.
     See lane, archiving
   withdrawn: An incident that failscope tail reported too early
     Later lines showed that it is not an incident, or that it is part of another one.

@@ -2,29 +2,25 @@ import Model
 import Remediation
 
 struct HTMLIncident {
-  let incident: Incident
-  let number: Int
+  let summary: IncidentSummary
   let report: Report
-  let events: [PageEvent]
-  let timelines: [ClusterTimeline]
 
+  private var incident: Incident { summary.incident }
+  private var number: Int { summary.number }
   /// The title of the page is that of its only incident.
   private var isOnly: Bool { report.incidents.count == 1 }
 
   var markup: String {
     let isMain = report.mainIncidentIndex == number - 1
-    let summary = IncidentSummary(at: number - 1, in: report, beforeSteps: isMain && !report.steps.isEmpty)
     let sections = (incident.sections(in: report, isMain: isMain) + [.evidence(incident.allEvidence)]).filter {
       !$0.isEmpty
     }
     let first = sections.filter { $0.importance == .answers }.map { HTMLText.section($0, level: isOnly ? 2 : 3) }
-    let timeline = sections.filter(\.isTimeline).map { HTMLText.section($0, level: isOnly ? 2 : 3) }
-    let others = sections.filter { $0.importance != .answers && !$0.isTimeline }.map {
+    let others = sections.filter { $0.importance != .answers }.map {
       HTMLText.section($0, level: isOnly ? 2 : 3, isOpen: false)
     }
     return "<article id=\"incident-\(number)\" aria-label=\"Incident \(number)\">\n"
-      + ([head, answers(summary)] + first + [lanes, moments(summary)] + timeline + others).joined(separator: "\n")
-      + "\n</article>"
+      + ([head, rows, answers(summary)] + first + others).joined(separator: "\n") + "\n</article>"
   }
 
   private var head: String {
@@ -37,18 +33,22 @@ struct HTMLIncident {
       """
   }
 
-  private func moments(_ summary: IncidentSummary) -> String {
-    let table = summary.timeline
-    let rows = zip(summary.moments, table.rows).map { moment, row in
-      [HTMLText.element("a", ["href": HTMLText.address(at: moment.at)], HTMLText.escaped(row[0]))]
-        + row.dropFirst().map { HTMLText.escaped($0, limit: 500) }
+  /// The time of each row leads to its line.
+  private var rows: String {
+    let table: Table = summary.timeline.table
+    let rows: [[String]] = zip(summary.timeline.rows, summary.timeline.cells).map { row, cells in
+      let line: Evidence? = row.entries.first?.evidence
+      let address: String = HTMLText.address(source: line?.source ?? "", line: line?.line ?? 0, at: line?.at ?? row.at)
+      let texts: [String] = cells.map { HTMLText.escaped($0, limit: 500) }
+      let words: String = row.isMain ? HTMLText.element("strong", [:], texts[3]) : texts[3]
+      return [HTMLText.element("a", ["href": address], texts[0]), texts[1], texts[2], words, texts[4]]
     }
-    return rows.isEmpty
-      ? ""
-      : HTMLText.table(
-        Table(titles: table.titles, rows: rows, right: table.right),
-        caption: "The moments that mattered in incident \(number)"
-      )
+    guard !rows.isEmpty else { return "" }
+    let markup = HTMLText.table(
+      Table(titles: table.titles, rows: rows, right: table.right),
+      caption: "Timeline of incident \(number)"
+    )
+    return HTMLText.element("div", ["class": "rows"], markup)
   }
 
   private func evidence(for topic: Answer.Topic) -> [Evidence] {
@@ -74,17 +74,6 @@ struct HTMLIncident {
     }
     let style = incident.harmBadge == nil ? incident.status.style : .critical
     return "<div class=\"answers \(style.rawValue)\"><dl>\n\(rows.joined(separator: "\n"))\n</dl></div>"
-  }
-
-  private var lanes: String {
-    let chart = LaneChart(
-      incident: incident,
-      events: events,
-      members: report.cluster.members.map(\.name),
-      timelines: timelines
-    )
-    guard !chart.lanes.isEmpty else { return "" }
-    return LaneDrawing(chart: chart, identifier: "lanes-\(number)", store: report.store).markup
   }
 }
 

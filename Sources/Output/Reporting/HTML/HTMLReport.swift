@@ -1,4 +1,5 @@
 public import Model
+import Remediation
 
 /// The report as one page that needs no network; its policy allows only its own style and script.
 ///
@@ -93,15 +94,29 @@ struct HTMLReport {
 
   private var sections: [String] {
     let shown = report.incidentsByImportance.prefix(Self.maxIncidents)
-    let incidents = shown.map { number, incident in
-      HTMLIncident(incident: incident, number: number, report: report, events: events, timelines: timelines).markup
+    let summaries: [IncidentSummary] = shown.map { number, _ in
+      let isMain: Bool = report.mainIncidentIndex == number - 1
+      return IncidentSummary(at: number - 1, in: report, beforeSteps: isMain && !report.steps.isEmpty)
     }
+    let incidents = charts(of: summaries) + summaries.map { HTMLIncident(summary: $0, report: report).markup }
     let rest = report.incidents.count - shown.count
     let note = rest > 0 ? "<p>\(countText(rest, "more incident")) left out for length.</p>" : ""
     let others = report.sections.filter { !$0.isEmpty }.map {
       HTMLText.section($0, level: 2, isOpen: $0.importance == .answers || report.incidents.isEmpty)
     }
     return incidents + [note] + others + [pane]
+  }
+
+  /// One for each cluster, across its incidents.
+  private func charts(of summaries: [IncidentSummary]) -> [String] {
+    let clusters = timelines.isEmpty ? [ClusterTimeline(name: report.cluster.name, lanes: [])] : timelines
+    return zip(clusters, ClusterRecord.incidents(of: report, by: clusters)).compactMap { states, incidents in
+      let own = Set(incidents.map(\.id))
+      let subjects: [Chart.Subject] = summaries.filter { own.contains($0.incident.id) }.sorted { $0.number < $1.number }
+        .map { Chart.Subject(incident: $0.incident, number: $0.number, list: $0.timeline) }
+      guard subjects.contains(where: \.incident.startedAt.isDated) else { return nil }
+      return Chart(states, of: subjects, in: report).map { HTMLChart(chart: $0).markup }
+    }
   }
 
   private var pane: String {

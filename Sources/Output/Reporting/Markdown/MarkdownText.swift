@@ -14,7 +14,7 @@ enum MarkdownText: TicketMarkup {
   /// `raw` for a paragraph or a table cell.
   ///
   /// After about `limit` bytes, `…` replaces the rest.
-  static func prose(_ raw: String, limit: Int) -> String {
+  static func escaped(_ raw: String, limit: Int) -> String {
     let scalars = Array(VisibleText(raw, limit: limit).text.unicodeScalars.drop { $0 == " " })
     var output = ""
     for index in scalars.indices {
@@ -27,8 +27,14 @@ enum MarkdownText: TicketMarkup {
 
   /// `raw` as inline code.
   ///
-  /// It is an HTML element, because backticks do not work in tables.
-  static func code(_ raw: String, limit: Int) -> String { "<code>\(prose(raw, limit: limit))</code>" }
+  /// Nothing can be escaped between backticks, so text with other signs than those of a plain command gets an HTML element.
+  static func code(_ raw: String, limit: Int) -> String {
+    let isPlain = raw.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || " -_./=,'()".contains($0)) }
+    guard isPlain, (1...limit).contains(raw.count), !raw.contains("www.") else {
+      return "<code>\(escaped(raw, limit: limit))</code>"
+    }
+    return "`\(raw)`"
+  }
 
   /// Lines in a code block that none of them can end.
   static func block(_ lines: [String], language: String?) -> String {

@@ -27,13 +27,18 @@ let summaryContract = """
     last_replayed_lsn text?+: Up to where the new primary had replayed WAL when it was promoted
     write_outage_s length?: The longest time without writes; a lower bound where the title says so
     total_write_outage_s length?+: All its times without writes, one that has not ended as far as the log goes
-    clients text?: null where title and timeline say it all
+    write_outage_min_s length?+: The longest time without writes lasted at least this long
+    write_outage_max_s length?+: And at most this long; null if the log gives no upper bound
+    write_outage_so_far_s length?+: For how long writes have failed at least; null unless the log ends during an outage
+    failed_writes count?+: The writes that failed in the clients' logs; null without such a log
+    clients text?: The effect on clients; null if title and timeline have it
     cause cause
     lost_writes lost_writes
     dual_primary DualPrimaryVerdict
     why_so_long text?
     phases [phase]
-    timeline [moment]
+    timeline [moment]: The rows of `failscope timeline`
+    prevention [measure]+: Up to four steps that make a repeat less likely or shorter, the most urgent first
   cause: The root cause
     code RootCauseCode
     text text
@@ -43,13 +48,17 @@ let summaryContract = """
     lower count?+: The fewest lost writes
     upper count?+: The most lost writes
     scope LostWritesScope?+: Whose writes were counted; null if nobody's were
-  phase: A phase that belongs to a moment of the timeline
+  measure: A step that can wait
+    code RemedyCode: `failscope explain CODE` has its commands
+    text text
+  phase: A phase that begins at a row of the timeline
     name PhaseName
     from instant?
     duration_s length?
-  moment: One of the moments that mattered
+  moment: A row of the timeline
     at instant?: null for pasted text without a time
     text text
+    phase PhaseName?+: The phase that begins here
   step: What to do
     code RemedyCode
     member text?

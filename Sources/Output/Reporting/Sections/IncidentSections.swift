@@ -16,7 +16,7 @@ extension Incident {
       causeSection(store),
       .findings(findings.filter { !told.contains($0) }, title: "Findings", importance: .story, store: store),
       impactSection,
-      downtimeSection(in: report), .timeline(timeline, phases: bars, title: "Timeline", store: store),
+      downtimeSection(in: report), .timeline(timeline, phases: bars, title: "All events", store: store),
       .steps(later, title: "What to do later", importance: .advice, store: store),
     ]
   }

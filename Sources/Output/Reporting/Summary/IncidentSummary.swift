@@ -17,7 +17,9 @@ struct IncidentSummary {
   /// Counted from 1.
   let number: Int
   let title: String
-  let moments: [Moment]
+  let timeline: ShortTimeline
+  /// The main rows; none if the title and the cause tell them all.
+  let moments: [TimelineRow]
   private(set) var answers: [Answer] = []
   let store: StoreName
   private(set) var lines: LineRows
@@ -31,11 +33,8 @@ struct IncidentSummary {
     let isOfReplica = incident.kind == .replicaOutage && !incident.concernsClients && !incident.concernsData
     title = state?.lack.map { isOfReplica ? $0 : "\(incident.title); \($0)" } ?? report.title(at: index)
     lines = LineRows(report)
-    let found = MomentFinder(incident: incident, report: report).moments.map { moment in
-      var named = moment
-      named.text = store.sentence(moment.text)
-      return named
-    }
+    timeline = ShortTimeline(incident, in: report)
+    let found = timeline.mainRows
     // A fault that began no phase is no timeline, nor is the one second that a quoted line tells.
     let isGrowing =
       found.first?.phase.map {
@@ -111,8 +110,10 @@ struct IncidentSummary {
       let isCited =
         (root.evidence + incident.findings.filter { $0.code.rawValue == root.code.rawValue }.flatMap(\.evidence))
         .contains(line.evidence)
+      let isLater = incident.status == .resolved && line.evidence.at ?? .undated > incident.endedAt ?? .undated
       let isNews =
-        line.cause == true && !isCited || line.advice == nil || report.steps.contains { $0.code == .fixKnownProblem }
+        line.cause == true && !isCited || isLater || line.advice == nil
+        || report.steps.contains { $0.code == .fixKnownProblem }
       let isAsked = line.cause == true || report.input.isPost
       rows = own + (isNews || isAsked ? lines.rows(isNews ? .trouble : nil, line) : [])
     }
@@ -163,17 +164,5 @@ struct IncidentSummary {
     guard let (index, other) = worst, other.likelihoodOfLoss > incident.likelihoodOfLoss else { return nil }
     let verdict = Answers.verdict(in: other, besideTitle: false, isAlone: false)
     return Answer(.loss, "Incident \(index + 1): \(verdict)", style: other.impact.lostWrites.verdict.style)
-  }
-
-  /// The moments as rows of time, text, phase and length.
-  var timeline: Table {
-    let rows = moments.enumerated().map { index, moment in
-      let isMeasured = moment.time != nil && moment.phase.map { $0.duration ?? $0.minimum ?? 0 > 0 } == true
-      return [
-        moment.time.map(incident.timeText) ?? (index == 0 ? "first" : "later"), moment.text,
-        moment.phase.map { store.label($0.name.label) } ?? "", isMeasured ? moment.phase?.tookText ?? "" : "",
-      ]
-    }
-    return Table(titles: ["Time", "What happened", "Phase", "Took"], rows: rows, right: [3])
   }
 }

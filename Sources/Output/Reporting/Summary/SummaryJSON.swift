@@ -4,7 +4,7 @@ import State
 
 /// The short report as JSON (`failscope.summary/1`).
 ///
-/// It has at most 4 kB for one incident, unless that has a long plan or timeline.
+/// The steps and the main rows of one incident take at most 4 kB, unless it has a long plan.
 public func summaryJSON(_ report: Report, isOneLine: Bool = false) -> String {
   let summary = Summary(report)
   var document = SummaryDocument(summary: summary, textLimit: 0)
@@ -19,6 +19,7 @@ public func summaryJSON(_ report: Report, isOneLine: Bool = false) -> String {
     if document.fits { break }
   }
   document.hasCommands = document.fits || !hasLongNames
+  document.isWhole = document.hasCommands
   document.hasBriefs = document.summary.steps.allSatisfy(\.isOfOrdinarySize)
   let value = document.value(of: report.incidentsByImportance.prefix(maxTicketIncidents).map(\.number).sorted())
   return (isOneLine ? value.line : value.rows()) + "\n"
@@ -30,6 +31,8 @@ private struct SummaryDocument {
   let textLimit: Int
   var hasCommands = true
   var hasBriefs = true
+  /// Whether it has the supporting rows and the prevention, for which no step gives up its commands.
+  var isWhole = false
   private var report: Report { summary.report }
 
   var fits: Bool { value(of: summary.main.map { [$0.number] } ?? []).rows().utf8.count < Summary.maxBytes }
@@ -60,13 +63,15 @@ private struct SummaryDocument {
   private func value(of summary: IncidentSummary) -> JSONValue {
     let (incident, impact) = (summary.incident, summary.incident.impact)
     let isEndUntimed = summary.moments.last.map { $0.time == nil && $0.at == incident.endedAt } ?? false
-    let phases = summary.moments.compactMap(\.phase).map { phase -> JSONValue in
+    let phases = summary.timeline.rows.compactMap(\.phase).map { phase -> JSONValue in
       let hasTime = phase.evidence.isEmpty || phase.evidence.contains { $0.at != nil }
       return [
         "name": .string(phase.name.rawValue), "from": instant(hasTime ? phase.from : nil),
         "duration_s": number(phase.duration),
       ]
     }
+    let (rows, outage) = (isWhole ? summary.timeline.rows : summary.moments, impact.writeOutage)
+    let prevention: [Remedy] = isWhole ? incident.prevention(besides: report.steps) : []
     return [
       "id": text(incident.id), "key": text(incident.key), "title": text(incident.title),
       "kind": .string(incident.kind.rawValue),
@@ -77,6 +82,10 @@ private struct SummaryDocument {
       "last_replayed_lsn": text(incident.lastReplayedLSN),
       "write_outage_s": number(impact.writeOutage?.statedDuration),
       "total_write_outage_s": number(impact.secondsWithoutWrites),
+      "write_outage_min_s": number(outage?.minimum ?? outage?.statedDuration),
+      "write_outage_max_s": number(outage?.maximum),
+      "write_outage_so_far_s": number(impact.writeOutages.last.flatMap { $0.to == nil ? $0.countedSeconds : nil }),
+      "failed_writes": impact.failedWrites.map(JSONValue.integer) ?? .null,
       "clients": text(incident.concernsClients && !impact.isPlain ? Answers.clients(of: incident, in: report) : nil),
       "cause": ["code": .string(incident.rootCause.code.rawValue), "text": text(incident.rootCause.explanation)],
       "lost_writes": [
@@ -88,7 +97,10 @@ private struct SummaryDocument {
       ],
       "dual_primary": .string(impact.dualPrimary.rawValue), "why_so_long": text(summary.answer(.waits)),
       "phases": .array(phases),
-      "timeline": .array(summary.moments.map { ["at": instant($0.time), "text": text($0.text)] }),
+      "timeline": .array(
+        rows.map { ["at": instant($0.time), "text": text($0.text), "phase": text($0.phase?.name.rawValue)] }
+      ),
+      "prevention": .array(prevention.map { ["code": .string($0.code.rawValue), "text": text($0.summary)] }),
     ]
   }
 
@@ -121,6 +133,16 @@ extension LostWrites {
     if let scope { return scope }
     if wal?.hasCommits != nil { return .allClients }
     return ofLoggedClients == nil ? nil : .loggedClients
+  }
+}
+
+extension Incident {
+  /// The first steps that make a repeat less likely or shorter; looking for more lines is none.
+  fileprivate func prevention(besides plan: [Remedy]) -> [Remedy] {
+    let steps = remediation.filter { step in
+      step.urgency != .now && ![.collectMoreLogs, .inspectCluster].contains(step.code) && !plan.covers(step)
+    }
+    return Array(steps.prefix(4))
   }
 }
 

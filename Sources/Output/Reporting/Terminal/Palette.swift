@@ -102,15 +102,3 @@ extension Urgency {
     }
   }
 }
-
-extension ClusterTimeline.Lane {
-  func style(of span: ClusterTimeline.Span) -> Style {
-    switch (subject, span.value) {
-    case (.lock, _?), (_, "work"), (_, "primary"): .good
-    case (_, "standby"), (_, "running"), (_, "streaming"), (_, "restoring"), (_, "served"): .plain
-    case (_, "starting"), (_, "stopping"), (_, "joined"), (_, "dropped"), (.replication, "waiting"): .warning
-    default: .critical
-    }
-  }
-
-}

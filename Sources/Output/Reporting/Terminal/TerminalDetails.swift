@@ -15,7 +15,7 @@ private struct Chapter {
     self.index = index
     title = report.incidents.count > 1 ? incident.title : summary.title
     answers = summary.answers.filter { $0.topic != .waits && $0.topic != .soon }
-    let rows = ShortTimeline(incident, in: report).entries
+    let rows = incident.timeline.filter(Set(summary.timeline.entries).contains)
     var short = Section.timeline(rows, title: "Timeline", store: report.store)
     if rows.count < incident.timeline.count {
       short.blocks.append(.text("failscope timeline --full has all events, and a chart."))

@@ -6,9 +6,14 @@ private let barWidths = 5...10
 private let minTextColumns = 28
 
 extension TerminalPage {
-  /// The short timeline: a row for each moment, with its phase as a bar over the time of the outage.
-  mutating func moments(of summary: IncidentSummary, where isShown: (Moment) -> Bool) {
-    let shown = zip(summary.moments, summary.timeline.rows).filter { moment, _ in isShown(moment) }
+  /// The main rows of an incident, each with its phase as a bar over the time of the outage.
+  mutating func moments(of summary: IncidentSummary, where isShown: (TimelineRow) -> Bool) {
+    let shown = summary.moments.enumerated().filter { isShown($1) }.map { index, moment in
+      let time = moment.time.map(summary.incident.timeText) ?? (index == 0 ? "first" : "later")
+      return (
+        moment, [time, moment.text, moment.phase.map { summary.store.label($0.name.label) } ?? "", moment.tookText]
+      )
+    }
     let rows = shown.map(\.1)
     let widths = (0..<2).map { column in rows.map { visible($0[column], limit: 200).width }.max() ?? 0 }
     let labels = rows.map { visible($0[2], limit: 200).width + 1 + $0[3].count }.max() ?? 0
@@ -35,7 +40,7 @@ extension TerminalPage {
     }
   }
 
-  private func bar(of span: Moment.Span, over axis: (from: Instant, to: Instant), _ barColumns: Int) -> [Run] {
+  private func bar(of span: TimelineRow.Span, over axis: (from: Instant, to: Instant), _ barColumns: Int) -> [Run] {
     let (full, empty, more) = options.ascii ? ("#", ".", ">") : ("█", "·", "▶")
     func column(_ instant: Instant) -> Int {
       let share = instant.seconds(since: axis.from) / axis.to.seconds(since: axis.from)
@@ -51,7 +56,7 @@ extension TerminalPage {
   }
 }
 
-extension Moment {
+extension TimelineRow {
   fileprivate typealias Span = (from: Instant, to: Instant?, style: Style)
 
   fileprivate var span: Span? { phase.map { ($0.from, $0.to, $0.style) } }
@@ -59,7 +64,7 @@ extension Moment {
 
 extension Phase {
   /// Red for what decided the length of the outage or endangers data.
-  fileprivate var style: Style {
+  var style: Style {
     slack == 0 || [.dualPrimary, .timelineSplit].contains(name) ? .critical : name == .rejoin ? .good : .warning
   }
 }

@@ -2,7 +2,7 @@ import Model
 
 /// The markup of an issue tracker.
 ///
-/// All functions but `prose`, `code` and `block` take text that is already escaped.
+/// All functions but `escaped`, `code` and `block` take text that is already escaped.
 protocol TicketMarkup: SendableMetatype {
   /// The tracker's length limit, minus room for manual additions.
   static var maxLength: Int { get }
@@ -10,7 +10,7 @@ protocol TicketMarkup: SendableMetatype {
   static func length(of text: String) -> Int
 
   /// Text without markup; after about `limit` characters, `…` replaces the rest.
-  static func prose(_ raw: String, limit: Int) -> String
+  static func escaped(_ raw: String, limit: Int) -> String
   /// Inline code.
   static func code(_ raw: String, limit: Int) -> String
   /// A code block that none of the lines can terminate.
@@ -32,6 +32,18 @@ protocol TicketMarkup: SendableMetatype {
 
 extension TicketMarkup {
   static func prose(_ raw: String) -> String { prose(raw, limit: 700) }
+
+  /// Escaped text in which a pair of backticks becomes inline code.
+  static func prose(_ raw: String, limit: Int) -> String {
+    let parts: [Substring] = raw.prefix(limit + 1).split(separator: "`", omittingEmptySubsequences: false)
+    let hasSpans: Bool = parts.count > 1 && !parts.count.isMultiple(of: 2)
+    guard hasSpans, !parts.dropFirst().dropLast().contains(where: \.isEmpty) else { return escaped(raw, limit: limit) }
+    let text: String = parts.enumerated().map { index, part in
+      guard index.isMultiple(of: 2) else { return code(String(part), limit: limit) }
+      return (index > 0 && part.first == " " ? " " : "") + escaped(String(part.trimmingPrefix(" ")), limit: limit)
+    }.joined()
+    return length(of: text) <= limit ? text : escaped(raw, limit: limit)
+  }
 }
 
 /// Builds a ticket, truncating the least important parts with a note if it exceeds the tracker's limit.

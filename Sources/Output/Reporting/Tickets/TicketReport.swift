@@ -93,12 +93,12 @@ extension Ticket {
   private mutating func add(_ summary: IncidentSummary, in report: Report, isTitled: Bool) {
     let incident = summary.incident
     if isTitled { add(Markup.heading(Markup.prose(summary.title, limit: 400), level: 2)) }
-    let levels = "\(incident.severity.rawValue), \(incident.status.rawValue)"
-    let labels = summary.store.label(incident.labels)
-    add("\(Markup.strong(levels)), \(Markup.prose(labels)) \(Markup.code(incident.id, limit: 200))")
-    let hasRows = incident.hasNewLeader && !incident.timeline.isEmpty
-    let timeline = hasRows ? ShortTimeline(incident, in: report).table : summary.timeline
-    if let (rows, markup) = Self.written(.table(timeline)) { add(rows, name: "Moments", .answers, as: markup) }
+    let levels = "Severity: \(incident.severity.rawValue). Status: \(incident.status.rawValue)."
+    let labels = summary.store.label(incident.labels).capitalised
+    add("\(Markup.strong(levels)) \(Markup.prose(labels)) \(Markup.code(incident.id, limit: 200))")
+    if let (rows, markup) = Self.written(.table(summary.timeline.table)) {
+      add(rows, name: "Timeline", .answers, as: markup)
+    }
     add(summary.answers + [incident.position].compactMap(\.self))
   }
 

@@ -73,21 +73,22 @@ extension TerminalPage {
     let writers = min(width * 3 / 10, cells.map { visible($0[2]).width }.max() ?? 0)
     let isTable = width - 13 - elapsed - writers >= Self.fewestWordColumns
     for (row, cells) in zip(timeline.rows, cells) {
-      let time = cells[0].padded(to: 8) + " " + cells[1].leftPadded(to: elapsed) + "  "
-      let style: Style =
-        row.entries.isEmpty || row.entries.contains { $0.isOf(.clientWriteSucceeded) } ? .strong : .plain
+      let (writer, words) = (cells[2], cells[3])
+      let offset = options.ascii ? cells[1].replacing("−", with: "-") : cells[1]
+      let time = cells[0].padded(to: 8) + " " + offset.leftPadded(to: elapsed) + "  "
+      let style: Style = row.isMain ? .strong : .plain
+      var phase = cells[4]
       guard isTable else {
-        item(time, row.writer, style: .faint, most: 2)
-        paragraph(row.phase.isEmpty ? row.words : "\(row.words) (\(row.phase))", indent: 2, style: style, most: 4)
+        item(time, writer, style: .faint, most: 2)
+        paragraph(phase.isEmpty ? words : "\(words) (\(phase))", indent: 2, style: style, most: 4)
         continue
       }
       let indent = time.count + writers + 2
-      let texts = wrapped(row.words, indent: indent, most: 2)
-      var phase = row.phase
+      let texts = wrapped(words, indent: indent, most: 2)
       for (index, text) in (texts + [""]).enumerated() where index < texts.count || !phase.isEmpty {
         let space = width - indent - DisplayWidth.of(text)
         let fits = index >= texts.count - 1 && (space >= phase.count + 2 || text.isEmpty)
-        let lead = index == 0 ? [Run(time, .faint), Run(cell(row.writer, writers) + "  ")] : [Run(blanks(indent))]
+        let lead = index == 0 ? [Run(time, .faint), Run(cell(writer, writers) + "  ")] : [Run(blanks(indent))]
         line(lead + [Run(text, style), Run(fits && !phase.isEmpty ? cell(phase, space, right: true) : "", .warning)])
         if fits { phase = "" }
       }

@@ -1,4 +1,5 @@
 import Algorithms
+import Diagnosis
 package import Model
 
 /// What `failscope timeline` shows of one cluster: its states, its incidents, and the rows of its whole log.
@@ -11,6 +12,8 @@ package struct ClusterStory {
     let date: String
     let timeline: ShortTimeline
     var answers: [Answer] = []
+    /// Nil for the events outside the incidents.
+    var incident: Chart.Subject?
   }
 
   let states: ClusterTimeline
@@ -18,6 +21,7 @@ package struct ClusterStory {
   let phases: [PhaseBar]
   let chapters: [Chapter]
   let store: StoreName
+  let report: Report
   /// By the name of a source, its file, for the rows that name none.
   let paths: [String: String]
 
@@ -47,14 +51,17 @@ package struct ClusterStory {
   }
 
   private init(_ states: ClusterTimeline, incidents: [Incident], others: [TimelineEntry], in report: Report) {
-    (self.states, store) = (states, report.store)
+    (self.states, store, self.report) = (states, report.store, report)
     rows = (others + incidents.flatMap(\.timeline)).inOneOrder
     phases = incidents.flatMap(\.bars)
     // A source without events, such as an empty file of the same member, has no row.
     let sources = report.input.sources.sorted { $0.events > $1.events }
     paths = Dictionary(sources.map { ($0.name, $0.path) }) { first, _ in first }
-    chapters = Self.chapters(of: incidents, in: report) + Self.chapter(of: others, isAlone: incidents.isEmpty)
+    chapters =
+      Self.chapters(of: incidents, in: report) + Self.chapter(of: others, isAlone: incidents.isEmpty, in: report)
   }
+
+  var chart: Chart? { Chart(states, of: chapters.compactMap(\.incident), in: report) }
 
   var shortRows: Set<TimelineEntry> { Set(chapters.flatMap(\.timeline.entries)) }
 
@@ -80,34 +87,54 @@ package struct ClusterStory {
       }
       isOpen = isOpen || start.isDated && incident.endedAt == nil
       latestEnd = [latestEnd, incident.endedAt].compacted().max()
-      chapter.answers = answers(about: incident)
+      chapter.answers = answers(about: incident, beside: chapter.timeline)
+      chapter.incident = Chart.Subject(
+        incident: incident,
+        number: (numbers[incident.id] ?? 0) + 1,
+        list: chapter.timeline
+      )
       return chapter
     }
   }
 
   /// No single line says these.
-  private static func answers(about incident: Incident) -> [Answer] {
+  private static func answers(about incident: Incident, beside list: ShortTimeline) -> [Answer] {
     let cause = incident.tellsCauseByOutage ? Answers.cause(of: incident) : incident.rootCause.conclusion
     let loss = incident.hasLossToTell ? Answers.loss(in: incident, besideTitle: true, isBrief: true) : ""
     let answers = [
-      Answer(.cause, cause ?? incident.rootCause.explanation),
+      Answer(.cause, cause.flatMap { $0.isEmpty ? nil : $0 } ?? incident.rootCause.explanation),
+      Answer(.waits, Answers.waits(of: incident, beside: list.mainRows.compactMap(\.phase), besideReason: false)),
+      Answer(.clients, clients(in: incident.impact)),
       Answer(.loss, loss, style: incident.impact.lostWrites.verdict.style),
     ]
     return answers.filter { !$0.text.isEmpty }
   }
 
+  /// What the rows do not say: after one plain outage, its last row has the count.
+  private static func clients(in impact: Impact) -> String {
+    if let failed = impact.failedWrites, failed > 0, !impact.isPlain { return "\(countText(failed, "write")) failed." }
+    guard impact.writeOutages.contains(where: { $0.to != nil && $0.observedBy != .client }) else { return "" }
+    return "No client's line with a time shows this outage. For clients, it may have lasted longer."
+  }
+
   /// Beside incidents, only a landmark without a time can be part of one of them.
-  private static func chapter(of others: [TimelineEntry], isAlone: Bool) -> [Chapter] {
-    let rows = isAlone ? others : others.filter { $0.kind.hasPrefix("proxy.") && $0.evidence.at == nil }
+  private static func chapter(of others: [TimelineEntry], isAlone: Bool, in report: Report) -> [Chapter] {
+    let undated = others.filter { $0.kind.hasPrefix("proxy.") && !$0.hasTime }
+    // Standbys fail the check for the primary all the time.
+    let losses = undated.indices.filter { place in
+      !undated[place].isOf(.proxyServerDown) || undated.dropFirst(place + 1).first?.isOf(.proxyNoServer) == true
+    }
+    let rows = isAlone ? others : losses.map { undated[$0] }
     guard isAlone || rows.contains(where: { $0.deciding == true }) else { return [] }
-    let timeline = ShortTimeline(rows)
+    let timeline = ShortTimeline(rows, store: report.store)
     let start = timeline.rows.first { $0.hasTime }?.at
     let date = start.flatMap { $0.hasDay ? "\(dateText($0)) \(zoneName)" : nil } ?? ""
     return [
       Chapter(
         title: isAlone ? "The log shows no incident" : "Lines without a time, in their order",
         date: date,
-        timeline: timeline
+        timeline: timeline,
+        answers: isAlone && report.incidents.isEmpty ? [Answer(.now, report.verdictParts.title)] : []
       )
     ]
   }

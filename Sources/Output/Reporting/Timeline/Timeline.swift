@@ -81,21 +81,23 @@ extension TimelineEntry {
     return member == program || kind.hasPrefix("runtime.") ? member : "\(member) \(program)"
   }
 
-  /// The summary without a subject that only repeats the writer.
-  var words: String {
+  /// The beginnings of a sentence that only repeat the writer.
+  var subjects: [String] {
     let stores = kind.hasPrefix("dcs.") ? (StoreName.names.values + ["the DCS"]).map { "a member of \($0) " } : []
     let subjects = member.map { ["\(program) on \($0) ", "\($0) "] } ?? ["\(program) "] + stores
-    return (subjects + ["command: \(program) ", "command: "]).first(where: summary.hasPrefix).map {
-      String(summary.dropFirst($0.count))
-    } ?? summary
+    return subjects + ["command: \(program) ", "command: "]
   }
 
-  /// The same without the time of the last repetition.
-  var plainWords: String {
-    let words = words
-    guard let count, let mark = words.ranges(of: " ×\(count)").last else { return words }
-    return String(words[..<mark.upperBound])
-  }
+  /// The summary without such a subject.
+  var words: String { subjects.first(where: summary.hasPrefix).map { String(summary.dropFirst($0.count)) } ?? summary }
+
+  /// The summary without the time of the last repetition.
+  var plainSummary: String { countMark.map { String(summary[..<$0.upperBound]) } ?? summary }
+
+  /// The summary of the first of its acts.
+  var uncountedSummary: String { countMark.map { String(summary[..<$0.lowerBound]) } ?? summary }
+
+  private var countMark: Range<String.Index>? { count.flatMap { summary.ranges(of: " ×\($0)").last } }
 
   /// The time in at most 12 columns: `21:57:43.740` or `21:57:54±0.5`.
   var timeText: String {

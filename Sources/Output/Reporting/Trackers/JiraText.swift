@@ -15,7 +15,7 @@ enum JiraText: TicketMarkup {
   /// Text without markup: backslashes escape it, and a space breaks URLs.
   ///
   /// After about `limit` characters, `…` replaces the rest.
-  static func prose(_ raw: String, limit: Int) -> String {
+  static func escaped(_ raw: String, limit: Int) -> String {
     var result = ""
     var length = 0
     let characters = Array(VisibleText(raw, limit: limit).text.replacing("://", with: ": //"))
@@ -50,7 +50,7 @@ enum JiraText: TicketMarkup {
   ]
 
   static func code(_ raw: String, limit: Int) -> String {
-    let text = prose(raw, limit: limit)
+    let text = escaped(raw, limit: limit)
     return text.isEmpty ? "" : "{{\(text)}}"
   }
 

@@ -104,6 +104,10 @@ struct OpenWait {
     guard [.primaryOutage, .failover, .dcsOutage].contains(facts.kind),
       let last = (refusals?.unless(.notHealthiest) ?? refusals)?.last, let member = last.member
     else { return nil }
+    // In synchronous mode, Patroni gives the other standbys no reason but `i am not the healthiest node`.
+    if last.reason == .notHealthiest, let names = facts.synchronousStandbys(besides: member), !names.isEmpty {
+      return "\(member) is not promoted: only the synchronous standby \(listText(names)) may take over."
+    }
     let words: [Reason: String] = [
       .lag: "it lags too far behind", .timeline: "it is on an older timeline", .tag: "a tag forbids it",
       .watchdog: "it has no watchdog", .sync: "it is not a synchronous standby",

@@ -37,6 +37,13 @@ extension Sign {
       $0.action == .restart || ($0.kind == .agentRestart && $0.state == .initiated)
     }
   }
+  public static var stopOrder: Sign {
+    Sign(.operatorCommand, .runtimeStateChanged) { line in
+      // Docker logs the signal of a stop as `container kill … signal=15`.
+      line[.action] == "stop" || line.state == .stopping
+        || line.state == .killing && !["9", nil].contains(line[.signal])
+    }
+  }
   public static var restartUnderLock: Sign { Sign(.leaderRenewed) { $0.action == .restart } }
   public static var shutdown: Sign { Sign(.serverShutdownRequested) }
   public static var stop: Sign { Sign(.serverShutdownRequested, .serverShutDown, .runtimeExited, .agentServerDown) }

@@ -2,56 +2,26 @@ import Diagnosis
 import Model
 import Remediation
 
-/// One row of an incident's short timeline, with the phase that it belongs to.
-struct Moment {
-  /// Decides which moments stay if there are too many.
-  enum Weight: Comparable {
-    case detail, step, turn
-  }
-
-  /// Gives the order even if the moment has no time.
-  var at: Instant
-  var hasTime = true
-  var text: String
-  var weight = Weight.turn
-  var phase: Phase?
-  /// Whether it tells that a member has diverged, which the state and the steps tell as well.
-  var isOfSplit = false
-
-  /// Orders pasted lines, which share one instant.
-  var line = 0
-
-  /// The time; nil for pasted text without one.
-  var time: Instant? { hasTime && at.isDated ? at : nil }
-}
-
-/// Chooses the moments of an incident that mattered.
-struct MomentFinder {
+/// Finds the turns of an incident: its fault, the beginnings of its phases, the edges of its outages and its repair.
+struct MainRows {
   let incident: Incident
   let report: Report
 
-  private static let counts = 2...8
-  /// Turns are kept beyond that, as a timeline without one of them would not add up.
-  private static let mostTurns = 16
   /// Less than this many seconds apart, two things are one moment.
   private static let instant = 1.0
+  /// Patroni logs a divergence at each start of the server, and again with the output of pg_rewind, in seconds.
+  private static let repairReach = 30.0
 
-  /// In time order.
-  var moments: [Moment] {
+  /// The fault comes first.
+  var rows: [TimelineRow] {
     let fault = fault
     var all = phases.filter { $0 != fault.phase }.compactMap(beginning) + takeovers + service(after: fault) + repair
     // A fault of which nothing is known but its time adds nothing to another row of that time.
-    let isBare = fault.phase == nil && firstCause.sign(proxy: proxy) == nil
+    let isBare = fault.phase == nil && incident.risk == nil && firstCause.sign(proxy: proxy) == nil
     if !isBare || !all.contains(where: { $0.at.seconds(since: fault.at) < Self.instant }) { all.insert(fault, at: 0) }
     var texts: Set<String> = []
     all = all.filter { texts.insert($0.text).inserted || $0.weight == .turn }
-    all += citedLines(besides: all).prefix(max(0, Self.counts.lowerBound - all.count))
-    let kept = all.enumerated().sorted { ($1.element.weight, $0.offset) < ($0.element.weight, $1.offset) }
-      .prefix(max(Self.counts.upperBound, min(Self.mostTurns, all.count { $0.weight == .turn })))
-    return
-      kept
-      .sorted { ($0.element.at, $0.element.line, $0.offset) < ($1.element.at, $1.element.line, $1.offset) }
-      .map(\.element)
+    return all + citedLines(besides: all).prefix(max(0, 2 - all.count))
   }
 
   /// Without those that would mislead beside the cause.
@@ -85,7 +55,8 @@ struct MomentFinder {
 
   private var firstCause: RootCause { causes[0] }
 
-  var fault: Moment {
+  private var fault: TimelineRow {
+    if let risk = incident.risk { return TimelineRow(at: incident.startedAt, text: risk.words.beginning) }
     let cause = firstCause
     let names: [PhaseName] = [
       .detection, .dcsOutage, .stall, .unmanagedPrimary, .demotion, .routingOutage, .redundancyLost,
@@ -109,27 +80,46 @@ struct MomentFinder {
     let at = lastWrite.flatMap { $0.seconds(since: faultAt) >= Self.instant ? $0 : nil } ?? silence ?? faultAt
     let isFirstSignOutage =
       incident.impact.writeOutages.first.map { abs($0.from.seconds(since: at)) < Self.instant } == true
-    let begun = phases.filter { abs($0.from.seconds(since: at)) < Self.instant }
+    let begun = phases.filter { $0.from > min(at, faultAt) - Self.instant && $0.from < at + Self.instant }
     // A pooler that is killed logs nothing, so without a client only its new start has a time.
-    if cause.code == .poolerRestart, incident.endedAt == at { return Moment(at: at, text: "the pooler starts again") }
-    return Moment(
+    if cause.code == .poolerRestart, incident.endedAt == at {
+      return TimelineRow(at: at, text: "the pooler starts again")
+    }
+    var row = TimelineRow(
       at: at,
-      hasTime: lines.isEmpty || lines.contains { $0.evidence.at != nil },
-      text: cause.sign(proxy: proxy) ?? (isFirstSignOutage ? "writes stop" : "trouble begins")
-        + (cause.member.map { incident.isOfEntrance ? "" : " on \($0)" } ?? ""),
+      hasTime: lines.isEmpty || lines.contains(where: \.hasTime),
+      text: cause.sign(proxy: proxy) ?? (isFirstSignOutage ? "writes stop" : incident.shortTitle ?? incident.title),
       phase: names.lazy.compactMap { name in begun.first { $0.name == name } }.first
     )
+    // Routine lines are no events of the timeline, so without one the time is that of the last heartbeat.
+    let isVague = incident.impact.writeOutages.first?.isStartVague(inLogUpTo: report.input.lastAt) ?? true
+    row.isEarliest = isVague && row.hasTime && !lines.contains(where: \.hasTime) && cause.code != .patroniStalled
+    guard cause.sign(proxy: proxy) == nil else {
+      row.statement = cause.statement
+      return row
+    }
+    if isFirstSignOutage { return row.stated(by: .clientWriteSucceeded, reach: 0) }
+    // Without a cause that is an act, the first symptom opens the list.
+    if let place = incident.timeline.firstIndex(where: { $0.at == faultAt && $0.tellsOfChange }) {
+      (row.text, row.place) = (incident.timeline[place].plainSummary, place)
+      row.entries = [incident.timeline[place]]
+    }
+    return row
   }
 
   /// The moment at which a phase begins; nil for phases that other moments tell.
-  private func beginning(of phase: Phase) -> Moment? {
+  private func beginning(of phase: Phase) -> TimelineRow? {
     let member = phase.member ?? "a member"
     let isBrief = phase.duration.map { $0 < Self.instant } ?? false
     // No line shows the end of such a phase, but it does not go on.
     let isOver = phase.to == nil && incident.status == .resolved
-    func moment(_ text: String, _ weight: Moment.Weight) -> Moment {
+    func moment(_ text: String, _ weight: TimelineRow.Weight) -> TimelineRow {
       let hasTime = phase.evidence.isEmpty || phase.evidence.contains { $0.at != nil }
-      return Moment(at: phase.from, hasTime: hasTime, text: text, weight: weight, phase: isOver ? nil : phase)
+      var row = TimelineRow(at: phase.from, hasTime: hasTime, text: text, weight: weight, phase: isOver ? nil : phase)
+      // It follows the line with which the second server accepts writes.
+      if phase.name == .dualPrimary { row.place = incident.timeline.count }
+      row.statement = phase.statement(isRouted: phase.from == incident.milestones.routedAt)
+      return row
     }
     return switch phase.name {
     case .promotion where phase.member != nil && !incident.hasNewLeader && phase.member == incident.oldPrimary:
@@ -141,8 +131,8 @@ struct MomentFinder {
     case .readOnlyWindow where phase.from == incident.milestones.routedAt:
       moment("\(proxy) sends clients to \(member)", .turn)
     case .readOnlyWindow: moment("clients reach a read-only server", .turn)
-    case .detection where firstCause.code == .patroniStalled: moment("\(member) is missed", .detail)
-    case .detection where !firstCause.isOfDCS: moment("trouble begins on \(member)", .step)
+    case .detection where !firstCause.isOfDCS:
+      moment("\(member) is missed", firstCause.code == .patroniStalled ? .detail : .step)
     case .clientRecovery where phase.to == nil && !isOver: moment("clients still cannot write", .turn)
     case .failsafe: moment("\(member) stays primary without the DCS", .turn)
     case .rejoin where phase.duration ?? .infinity >= 5 * Self.instant || incident.status != .resolved:
@@ -151,7 +141,7 @@ struct MomentFinder {
     // The DCS worked for the member that took over, so what lasts is no outage of it.
     case .dcsOutage
     where phase.to == nil && incident.hasNewLeader && incident.milestones.leaderElectedAt ?? phase.from > phase.from:
-      Moment(at: phase.from, text: "\(member)'s requests to the DCS fail", weight: .step)
+      TimelineRow(at: phase.from, text: "\(member)'s requests to the DCS fail", weight: .step)
     case .dcsOutage: moment("requests to the DCS fail", .step)
     case .stall where firstCause.code != .patroniStalled: moment("\(member) falls silent", .detail)
     case .unmanagedPrimary where ![.patroniStalled, .patroniStopped].contains(firstCause.code):
@@ -180,36 +170,36 @@ struct MomentFinder {
   }
 
   /// The takeovers before the last one, which alone is a phase.
-  private var takeovers: [Moment] {
+  private var takeovers: [TimelineRow] {
     (incident.interimLeaders ?? []).suffix(Answers.mostOutages).map {
-      Moment(at: $0.from, text: "\($0.member ?? "a member") takes over")
+      TimelineRow(at: $0.from, text: "\($0.member ?? "a member") takes over").stated(by: .leaderAcquired, of: $0.member)
     }
   }
 
   // MARK: - Writes
 
-  private func service(after fault: Moment) -> [Moment] {
+  private func service(after fault: TimelineRow) -> [TimelineRow] {
     let all = incident.impact.writeOutages
     let told = all.count > Answers.mostOutages ? all.filter { $0 == incident.impact.writeOutage } : all
     let moments = (told.flatMap { [start(of: $0, after: fault), end(of: $0)] } + [writable]).compactMap(\.self)
     let isQuiet =
       incident.status == .resolved && moments.isEmpty
       && !incident.phases.contains { [.redundancyLost, .promotion].contains($0.name) }
-    guard isQuiet, let end = incident.endedAt, end > faultAt else { return moments }
-    return [Moment(at: end, text: "the symptoms end")]
+    guard isQuiet, let end = incident.endedAt, end > fault.at else { return moments }
+    return [TimelineRow(at: end, text: incident.risk?.words.end ?? "the symptoms end", place: .max)]
   }
 
   /// An outage is counted from the last write that worked, which may be a moment before the fault.
-  private func start(of outage: ImpactWindow, after fault: Moment) -> Moment? {
-    guard outage == incident.impact.writeOutages.first else {
-      return Moment(at: outage.from, text: "writes stop again")
-    }
+  private func start(of outage: ImpactWindow, after fault: TimelineRow) -> TimelineRow? {
+    let isFirst = outage == incident.impact.writeOutages.first
     let isApart = !outage.isOpenAtStart && abs(outage.from.seconds(since: fault.at)) > 2 * Self.instant
-    let words = incident.mayOutageBeginEarlier ? "writes stop at the latest" : "writes stop"
-    return isApart ? Moment(at: outage.from, text: words) : nil
+    guard !isFirst || isApart else { return nil }
+    let doubt = incident.mayOutageBeginEarlier ? " at the latest" : ""
+    return TimelineRow(at: outage.from, text: "writes stop" + (isFirst ? doubt : " again"))
+      .stated(by: .clientWriteSucceeded, reach: 0)
   }
 
-  private func end(of outage: ImpactWindow) -> Moment? {
+  private func end(of outage: ImpactWindow) -> TimelineRow? {
     let impact = incident.impact
     let failed = impact.failedWrites.flatMap { $0 > 0 && impact.isPlain ? "; \(groupedText($0)) had failed" : nil }
     let length =
@@ -222,23 +212,31 @@ struct MomentFinder {
       outage.observedBy == .client
       ? "writes work again"
       : isWayInDoubt ? "PostgreSQL is ready on \(incident.newPrimary ?? "the primary")" : "writes are possible again"
-    return outage.to.map { Moment(at: $0, text: outage.isEndVague ? "the logs break off" : words + (failed ?? length)) }
+    guard let end = outage.to else { return nil }
+    if outage.isEndVague { return TimelineRow(at: end, text: "the logs break off", place: .max) }
+    return TimelineRow(at: end, text: words + (failed ?? length), place: .max).stated(
+      by: .clientWriteSucceeded,
+      reach: 0
+    )
   }
 
   /// Nil if it follows the takeover at once, or the first write follows it at once.
-  private var writable: Moment? {
+  private var writable: TimelineRow? {
     guard let at = incident.milestones.writableAt, let member = incident.newPrimary,
       !incident.phases.contains(where: { $0.name == .promotion && at.seconds(since: $0.from) < 2 * Self.instant }),
       !incident.impact.writeOutages.compactMap(\.to).contains(where: { abs($0.seconds(since: at)) < Self.instant })
     else { return nil }
     let recovery = incident.phases.first { $0.name == .clientRecovery && $0.from == at }
-    return Moment(at: at, text: "\(member) accepts writes", weight: .detail, phase: recovery)
+    return TimelineRow(at: at, text: "\(member) accepts writes", weight: .detail, phase: recovery)
+      .stated(by: .serverReady, .timelineSelected, of: member)
   }
 
   // MARK: - The way back
 
-  private var repair: [Moment] {
-    let steps = incident.findings.compactMap { finding -> Moment? in
+  private static let rewind: [EventKind] = [.rewindSucceeded, .rewindStarted, .serverShutdownRequested]
+
+  private var repair: [TimelineRow] {
+    let steps = incident.findings.compactMap { finding -> TimelineRow? in
       let member = finding.member ?? "a member"
       switch finding.code {
       case .timelineSplit where finding.severity != .info:
@@ -250,17 +248,29 @@ struct MomentFinder {
           .turn
         )
         split?.isOfSplit = true
+        let outcome: [EventKind] = fails ? [.serverStartFailed] : isRewoundAtOnce(finding.member) ? Self.rewind : []
+        split?.statement = TimelineRow.Statement(
+          kinds: [.timelineDiverged, .rewindDiverged] + outcome,
+          member: finding.member,
+          reach: Self.repairReach
+        )
         split?.phase = incident.phases.first {
           $0.name == .timelineSplit && $0.member == finding.member
             && (finding.evidence.first?.at ?? $0.from).seconds(since: $0.from) > -Self.instant
         }
         return split
       case .memberStartFailed where !incident.findings.contains { $0.code == .timelineSplit && $0.severity != .info }:
-        return moment(finding, "\(member) does not start", .step)
-      case .walRemoved: return moment(finding, "WAL that \(member) needs is gone", .step)
-      case .rewindRan where !isRewoundAtOnce(finding.member): return moment(finding, "\(member) is rewound", .step)
-      case .rewindFailed: return moment(finding, "pg_rewind fails on \(member)", .step)
-      case .reinitRan: return moment(finding, "\(member) is rebuilt (reinit)", .step)
+        return moment(finding, "\(member) does not start", .step)?.stated(by: .serverStartFailed, of: finding.member)
+      case .walRemoved:
+        return moment(finding, "WAL that \(member) needs is gone", .step)?.stated(by: .replicationWALMissing)
+      case .rewindRan where !isRewoundAtOnce(finding.member):
+        return moment(finding, "\(member) is rewound", .step)?
+          .stated(by: .rewindSucceeded, .rewindDiverged, of: finding.member, reach: Self.repairReach)
+      case .rewindFailed:
+        return moment(finding, "pg_rewind fails on \(member)", .step)?.stated(by: .rewindFailed, of: finding.member)
+      case .reinitRan:
+        return moment(finding, "\(member) is rebuilt (reinit)", .step)?
+          .stated(by: .cloneSucceeded, .cloneStarted, .cloneDataRemoved, of: finding.member)
       default: return nil
       }
     }
@@ -275,7 +285,8 @@ struct MomentFinder {
     let text =
       isAlone
       ? "\(lost.member ?? "the standby") \(wasLost ? "is back" : "replicates again")" : "the lost members are back"
-    return steps + [Moment(at: back, hasTime: lost.duration != nil, text: text, line: .max)]
+    let row = TimelineRow(at: back, hasTime: lost.duration != nil, text: text, place: .max)
+    return steps + [isAlone ? row.stated(by: .replicationStreaming, .clusterMemberListed, of: lost.member) : row]
   }
 
   private func found(_ code: FindingCode, on member: String?) -> Finding? {
@@ -290,79 +301,39 @@ struct MomentFinder {
   // MARK: - Lines
 
   /// The lines that findings rest on, for an incident with few phases.
-  private func citedLines(besides others: [Moment]) -> [Moment] {
+  private func citedLines(besides others: [TimelineRow]) -> [TimelineRow] {
     let told = incident.rootCause.evidence + [report.decidingLine(of: incident)?.evidence].compactMap(\.self)
     let cited = Set(incident.allEvidence).subtracting(told)
     var kinds: Set = [EventKind.leaderAcquired.rawValue]
-    return incident.timeline.filter { entry in
+    return incident.timeline.enumerated().filter { _, entry in
       cited.contains(entry.evidence) && (incident.kind != .replicaOutage || entry.member == incident.rootCause.member)
         && others.allSatisfy { abs($0.at.seconds(since: entry.at)) >= Self.instant }
         && kinds.insert(entry.kind).inserted
     }
-    .map { moment($0, $0.summary) }
+    .map { TimelineRow($1, place: $0, weight: .step) }
   }
 
-  private func moment(_ entry: TimelineEntry, _ text: String) -> Moment {
-    Moment(at: entry.at, hasTime: entry.evidence.at != nil, text: text, weight: .step)
-  }
-
-  private func moment(_ finding: Finding, _ text: String, _ weight: Moment.Weight) -> Moment? {
+  private func moment(_ finding: Finding, _ text: String, _ weight: TimelineRow.Weight) -> TimelineRow? {
     guard let line = finding.evidence.first else { return nil }
-    if let at = line.at { return Moment(at: at, text: text, weight: weight) }
+    if let at = line.at { return TimelineRow(at: at, text: text, weight: weight) }
     let place = incident.timeline.firstIndex { $0.evidence == line }
     let at = (place.map { incident.timeline[$0] } ?? incident.timeline.last)?.at ?? incident.startedAt
-    return Moment(at: at, hasTime: false, text: text, weight: weight, line: 1 + (place ?? incident.timeline.count))
-  }
-}
-
-extension Impact {
-  /// Whether a client saw both ends of a single outage, so that title and timeline say all there is about clients.
-  var isPlain: Bool {
-    guard let outage = writeOutage, otherWriteOutages.isEmpty else { return false }
-    return outage.observedBy == .client && outage.to != nil && !outage.isLowerBound
+    return TimelineRow(at: at, hasTime: false, text: text, weight: weight, place: place ?? incident.timeline.count)
   }
 }
 
 extension Phase {
-  /// How long it took, or has taken so far.
-  var seconds: Double { duration ?? minimum ?? 0 }
-}
-
-extension Incident {
-  fileprivate var isOfEntrance: Bool { kind == .poolerOutage || kind == .routingOutage }
-}
-
-extension Incident {
-  /// The waits that are over, and that made up a good part of an outage that was not brief.
-  var longWaits: [DowntimeSegment] {
-    let total = downtime.reduce(0) { $0 + ($1.duration ?? 0) }
-    guard total >= 5 else { return [] }
-    return downtime.filter { !$0.isVague && $0.duration ?? 0 >= total / 5 }
-  }
-
-  /// Whether the wait began with the outage, at a time that the log only bounds.
-  func isStartVague(of wait: DowntimeSegment) -> Bool {
-    impact.writeOutage.map { $0.isStartVague && $0.from == wait.from } ?? false
-  }
-
-  /// Whether no client shows when writes stopped, and the fault was logged well before the line that proves the stop.
-  var mayOutageBeginEarlier: Bool {
-    guard let outage = impact.writeOutages.first, outage.observedBy != .client, !outage.isStartVague else {
-      return false
+  /// The lines with which it begins; `isRouted` says that it begins when the proxy marks the new primary UP.
+  fileprivate func statement(isRouted: Bool) -> TimelineRow.Statement? {
+    switch name {
+    case .promotion: .init(kinds: [.leaderAcquired, .promotionRequested], member: member)
+    case .demotion: .init(kinds: [.leaderDemoting, .leaderDemoted, .serverShutdownRequested], member: member)
+    case .readOnlyWindow: .init(kinds: [isRouted ? .proxyServerUp : .clientWriteFailed])
+    case .routingOutage: .init(kinds: [.proxyNoServer])
+    case .dcsOutage: .init(kinds: [.dcsUnreachable])
+    case .failsafe: .init(kinds: [.dcsFailsafe], member: member)
+    case .rejoin: .init(kinds: [.agentStarted, .serverStarting], member: member)
+    default: nil
     }
-    return outage.from.seconds(since: milestones.faultAt ?? startedAt) > 2
-  }
-
-  /// Whether a wait may have begun before the outage is known to have.
-  func mayBeginEarlier(_ wait: DowntimeSegment) -> Bool {
-    mayOutageBeginEarlier && wait.from.seconds(since: impact.writeOutages.first?.from ?? wait.from) < 1
-  }
-}
-
-extension DowntimeSegment {
-  /// An outage is counted from the last write, a moment before the phase in which it waits.
-  func isSameTime(as phase: Phase) -> Bool {
-    guard let to, let end = phase.to, phase.duration != nil else { return false }
-    return (-1..<2).contains(phase.from.seconds(since: from)) && abs(end.seconds(since: to)) < 1
   }
 }
