@@ -195,7 +195,9 @@ struct MainRows {
     let isApart = !outage.isOpenAtStart && abs(outage.from.seconds(since: fault.at)) > 2 * Self.instant
     guard !isFirst || isApart else { return nil }
     let doubt = incident.mayOutageBeginEarlier ? " at the latest" : ""
-    return TimelineRow(at: outage.from, text: "writes stop" + (isFirst ? doubt : " again"))
+    // A single write between two outages ends the first before it begins the second.
+    let isAtEnd = incident.impact.writeOutages.contains { $0 != outage && $0.to == outage.from }
+    return TimelineRow(at: outage.from + (isAtEnd ? 0.001 : 0), text: "writes stop" + (isFirst ? doubt : " again"))
       .stated(by: .clientWriteSucceeded, reach: 0)
   }
 
