@@ -63,8 +63,9 @@ struct Failscope: ParsableCommand {
       PAGER                        program that shows 'analyze --full'
       ~/.config/failscope/parsers  your own parser files; $XDG_CONFIG_HOME is
                                    used instead of ~/.config if it is set
-      ~/.cache/failscope/events    when containers ended and started, which
-                                   Docker soon forgets; or in $XDG_CACHE_HOME
+      ~/.cache/failscope           when containers ended and started, and the
+                                   lost commits that 'check' has counted; or in
+                                   $XDG_CACHE_HOME
     """
 
   /// Printed if the program is started without arguments on a terminal.

@@ -220,6 +220,29 @@ struct ComposeTests {
     #expect(run.status == 1 && run.hasOneComplaint && run.errors.contains(cure))
   }
 
+  @Test("a stored count of lost commits reaches its own project, and a damaged one costs a warning")
+  func storedCount() throws {
+    let docker = try project()
+    let plain = try docker.run("--compose --width 300")
+    let key = try #require(docker.run("--compose --json").output.firstMatch(of: /"key": ?"([^"]+)"/)).1
+    func run(storing text: String) throws -> BuiltProgram.Outcome {
+      try docker.write(text, to: "cache/failscope/losses/one.json")
+      return try docker.run("--compose --width 300")
+    }
+    let stored = """
+      {"schema": "failscope.losses/1", "containers": ["\(StandInDocker.id("a"))"], "key": "\(key)",
+        "synchronous": false, "wal": {
+        "member": "pg1", "commits": 25, "complete": true, "schema_commits": 0, "tables": [], "more_tables": 0,
+        "whole_transactions": true, "counted_at": "2026-05-12T10:05:00.000Z"}}
+      """
+    #expect(try run(storing: stored).output.contains("25 commits existed only on pg1, as check counted at 2026-05-12"))
+    #expect(try run(storing: stored.replacing(StandInDocker.id("a"), with: "f00")).output == plain.output)
+    for text in [String(stored.prefix(70)), "", stored.replacing("losses/1", with: "losses/2")] {
+      let damaged = try run(storing: text)
+      #expect(damaged.output == plain.output && damaged.errors.contains("one.json cannot be read"))
+    }
+  }
+
   @Test func noDocker() throws {
     let scratch = try ScratchDirectory()
     let run = try failscope(

@@ -79,6 +79,19 @@ struct DivergedWALTests {
     #expect(report.plan?.first?.code == .salvageDivergedWrites)
   }
 
+  @Test func commitsAfterTheTakeoverAreNotBlamedOnReplication() throws {
+    var wal = Self.lost
+    wal.to = ScenarioLog.start + 56
+    #expect(screen(try report(wal)).contains("pg1 went on committing after pg2 had taken over. Patroni's watchdog"))
+  }
+
+  @Test func aCountKeepsItsSynchronousMode() throws {
+    let lines = AnsweringStack.afterFailover.lines + ["5 pg1 patroni Synchronous standby status assigned to ['pg2']"]
+    let read = try #require(try report(Self.lost, lines: lines).incidents.last?.impact.lostWrites.wal)
+    let later = screen(try report(CountedLoss(read, at: ScenarioLog.start + 200, key: "", containers: []).reading))
+    #expect(later.contains("Possibly. 39 commits") && later.contains("With synchronous_commit = on"), "\(later)")
+  }
+
   @Test func writesThatNeverReachedTheWALStayLost() throws {
     let report = try report(DivergedWAL(member: "pg1", commits: 0), lines: LossyFailover(lost: 5).lines)
     #expect(report.incidents.last?.impact.lostWrites.lower == 5)

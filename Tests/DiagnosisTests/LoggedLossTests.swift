@@ -119,7 +119,7 @@ struct LoggedLossTests {
     let synchronous = ["5 pg1 patroni Synchronous standby status assigned to ['pg2']"]
     let rewind = ["100 pg1 raw pg_rewind: servers diverged at WAL location 0/3000000 on timeline 1"]
     #expect(try LossyFailover(lost: 0, more: synchronous).lostWrites().scope == .allClients)
-    #expect(try LossyFailover(lost: 0, more: synchronous + rewind).lostWrites().scope == .loggedClients)
+    #expect(try LossyFailover(lost: 0, more: synchronous + rewind).lostWrites().verdict == .unknown)
     #expect(try LossyFailover(lost: 0, more: synchronous + Self.discardedWAL).lostWrites().verdict == .possible)
     #expect(try LossyFailover(lost: 5, more: synchronous).lostWrites().lower == 5)
   }

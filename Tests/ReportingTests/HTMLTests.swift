@@ -68,7 +68,9 @@ struct HTMLTests {
   @Test func lostWritesAreRedAfterTheRecovery() {
     var report = Report.failover
     (report.verdict.status, report.incidents[0].status) = (.recovered, .resolved)
-    let marks = ["badge critical\">writes lost<", "class=\"answers critical\"", "<dd><span class=\"risk\">YES"]
+    let marks = [
+      "badge critical\">writes lost<", "class=\"answers critical\"", "<dd><span class=\"loss critical\">YES",
+    ]
     report.incidents[0].impact.lostWrites.verdict = .none
     #expect(!marks.contains(where: html(report).contains))
     report.incidents[0].impact.lostWrites.verdict = .confirmed

@@ -31,6 +31,17 @@ class Commits(Failover):
         self.addCleanup(run, "chmod", "-R", "u+w", copy.data)
         self.expect("complete", 39, copy)
 
+    def test_the_transactions_are_the_xmin_of_exactly_the_lost_rows(self):
+        self.old.insert(2)
+        self.fail_over()
+        self.old.sql("INSERT INTO orders (note) VALUES ('lost')", "UPDATE orders SET note = 'lost' WHERE id = 2",
+                     "BEGIN", "SAVEPOINT a", INSERT, "ROLLBACK TO a", "COMMIT",
+                     "BEGIN", *["SAVEPOINT a", "INSERT INTO orders (note) VALUES ('lost')"] * 100, "COMMIT", "VACUUM FREEZE")
+        runs = self.expect("complete", 3)["transactions"]
+        is_listed = " OR ".join(f"xmin::text::bigint BETWEEN {first} AND {last}" for first, last in runs)
+        self.assertEqual(self.old.sql(f"SELECT count(*) FROM orders WHERE {is_listed}"), 102)
+        self.assertEqual(self.old.sql(f"SELECT count(*) FROM orders WHERE note = 'lost' AND ({is_listed})"), 102)
+
     def test_the_settings_of_a_stopped_server(self):
         self.fail_over()
         self.expect("complete", 0, settings={"synchronous_commit": "on", "fsync": "off"})

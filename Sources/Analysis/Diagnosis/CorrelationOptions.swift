@@ -28,6 +28,8 @@ public struct CorrelationOptions: Hashable, Sendable {
   package var precedents: [Precedent] = []
   /// What the cluster answered after the last line.
   package var present: Present?
+  /// What earlier runs of `check` have counted in this cluster.
+  package var countedLosses: [CountedLoss] = []
 
   public init(quietPeriod: Double = 30, hypotheses: [HypotheticalSetting] = []) {
     self.quietPeriod = quietPeriod

@@ -11,7 +11,7 @@ struct IncidentOutlook: Hashable, Sendable {
   var lostWrites: LostWritesVerdict = .unknown
   /// Whether two primaries are possible, and no line proves them.
   var isDualInDoubt = false
-  /// Whether the new primary is shown to have the writes of all clients.
+  /// Whether the new primary is shown to have the writes of all clients, whatever their sessions had set.
   var isAllWALHandedOver = false
   var oldPrimary: String?
   var newPrimary: String?
@@ -74,7 +74,8 @@ extension IncidentOutlook {
       lostWrites: incident.impact.lostWrites.verdict,
       isDualInDoubt: incident.impact.dualPrimary == .possible,
       isAllWALHandedOver: incident.impact.lostWrites.verdict == .none
-        && incident.impact.lostWrites.scope == .allClients && incident.interimLeaders == nil,
+        && incident.impact.lostWrites.scope == .allClients && incident.interimLeaders == nil
+        && !incident.impact.lostWrites.assumesFlushedCommits,
       oldPrimary: facts.oldPrimary,
       newPrimary: facts.newPrimary,
       interimLeaders: incident.interimNames,

@@ -31,7 +31,9 @@ extension DivergedWAL {
   /// The commits that were found, their time span and what they change.
   package var sentences: String {
     let span = spanText(from: from, to: to).map { ", " + $0 } ?? ""
-    let found = "\(commitsText) \(commits == 1 ? "exists" : "exist") only on \(member)\(span).".capitalised
+    let verb = countedAt != nil ? "existed" : commits == 1 ? "exists" : "exist"
+    let count = countedAt.map { ", as check counted at \($0.dateAndTime)" } ?? ""
+    let found = "\(commitsText) \(verb) only on \(member)\(span)\(count).".capitalised
     let changed =
       tableTexts + (schemaCommits > 0 ? [tables.isEmpty ? "the schema or temporary tables" : "the schema"] : [])
     let effect = changed.isEmpty ? nil : "\(commits == 1 ? "It changes" : "They change") \(listText(changed))."

@@ -21,6 +21,15 @@ public struct LostWrites: Codable, Hashable, Sendable {
   public var ofLoggedClients: LoggedLoss?
   /// Nil unless `failscope check` tried to read the WAL.
   public var wal: DivergedWAL?
+  /// Why the new primary lacks the writes, and which setting prevents that; nil if the log does not show it.
+  public var why: Why?
+
+  public struct Why: Codable, Hashable, Sendable {
+    public var text: String
+    public var evidence: [Evidence]
+
+    package init(text: String, evidence: [Evidence]) { (self.text, self.evidence) = (text, evidence) }
+  }
 
   public init(
     verdict: LostWritesVerdict,
@@ -43,7 +52,7 @@ public struct LostWrites: Codable, Hashable, Sendable {
     case walBytes = "wal_bytes"
     case explanation, evidence
     case ofLoggedClients = "of_logged_clients"
-    case wal
+    case wal, why
   }
 }
 
@@ -116,6 +125,14 @@ public struct DivergedWAL: Codable, Hashable, Sendable {
   public var moreTables = 0
   /// Whether the tables' counts cover the whole of each counted commit; nil in reports that were stored without it.
   public var hasWholeTransactions: Bool?
+  /// When an earlier run of `check` counted the commits; nil if this one has.
+  public var countedAt: Instant?
+  /// Nil if there are no commits, or too many to list; reports do not store this.
+  package var rows: LostRows?
+  /// Whether commits waited for the promoted standby, which later logs may not show; reports do not store this.
+  package var wasSynchronous: Bool = false
+  /// That of its cluster; reports do not store this.
+  package var systemIdentifier: String?
   /// Whether it could be read if the user allowed a throwaway container; reports do not store this.
   package private(set) var needsPermission = false
   /// Whether no reading could begin; reports do not store this.
@@ -154,5 +171,6 @@ public struct DivergedWAL: Codable, Hashable, Sendable {
     case tables
     case moreTables = "more_tables"
     case hasWholeTransactions = "whole_transactions"
+    case countedAt = "counted_at"
   }
 }

@@ -177,6 +177,10 @@ private struct TextChange {
         ifPresent(&client.last, change)
       }
     }
+    ifPresent(&lost.why) { why in
+      change(&why.text, .sentence)
+      each(&why.evidence, change)
+    }
     ifPresent(&lost.wal) { wal in
       change(&wal.member)
       change(&wal.reason, .sentence)

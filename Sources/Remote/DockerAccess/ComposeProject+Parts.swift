@@ -15,6 +15,9 @@ extension ComposeProject {
     package let loopback: String
   }
 
+  /// Docker never gives the same ID to another container.
+  package var containerIDs: Set<String> { Set(surveys.filter(\.mayBeOfCluster).map(\.container.id)) }
+
   package var parts: [Part] {
     surveys.filter(\.mayBeOfCluster).map { part($0.container, documents: $0.documents) }
       + removed.map { part($0, documents: []) }

@@ -15,7 +15,7 @@ struct ContainerEvent: Hashable {
 ///
 /// A cache that cannot be read or written only costs those events.
 struct EventMemory {
-  private let cache = System.environment("XDG_CACHE_HOME") ?? System.environment("HOME").map { $0 + "/.cache" }
+  private let cache = System.cacheFolder
   private var folder: String? { cache.map { $0 + "/failscope/events" } }
 
   private static let (mostEvents, lifetime) = (1000, 30 * 86_400.0)

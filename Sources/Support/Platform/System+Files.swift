@@ -98,6 +98,9 @@ extension System {
 
   public static func sync(_ file: FileDescriptor) throws(CallError) { try checked(fsync(file.rawValue)) }
 
+  /// The folder for all of the user's caches; nil without a home.
+  public static var cacheFolder: String? { environment("XDG_CACHE_HOME") ?? environment("HOME").map { $0 + "/.cache" } }
+
   /// Creates a folder that only this user can read, unless there is one.
   public static func makeFolder(_ path: String) throws(CallError) {
     do {

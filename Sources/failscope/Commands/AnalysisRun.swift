@@ -52,6 +52,7 @@ struct AnalysisRun {
     options.keepsTimelines = keepsTimelines || listsEvents
     (options.survey, options.cutsSpans) = (fetched.local.survey, keepsTimelines)
     options.answers = answers
+    options.correlation.countedLosses = LossMemory(fetched)?.counts() ?? []
     period = (options.since, options.until)
     var saved: ScratchFolder? = listsEvents && readable.contains("-") ? try ScratchFolder() : nil
     try saved?.keepStandardInput()

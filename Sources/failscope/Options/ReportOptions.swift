@@ -104,7 +104,6 @@ struct ReportOptions: ParsableArguments {
   func write(_ result: AnalysisResult, lines: [NearbyLine] = [], redaction: RedactionOptions, input: InputOptions)
     throws
   {
-    let file = output == "-" || output == "/dev/stdout" ? nil : output
     var (report, events, timelines) = redaction.plan.applied(
       to: result,
       page: format == .html ? result.pageEvents(with: lines) : []
@@ -133,6 +132,11 @@ struct ReportOptions: ParsableArguments {
     if full, display.isTerminal, Pager.show(text) { return }
     try Self.write(text, to: file)
   }
+
+  /// Nil for standard output.
+  private var file: String? { output == "-" || output == "/dev/stdout" ? nil : output }
+
+  func write(text: String) throws { try Self.write(Array(text.utf8), to: file) }
 
   private static func write(_ bytes: [UInt8], to file: String?) throws {
     guard let file else { return try StandardOutput.write(bytes) }

@@ -30,7 +30,8 @@ struct IncidentAnalyst: Sendable {
   /// Without the rounds whose lines were discarded.
   private func ownIncident(followedBy sequel: LaterTracks?) -> Incident {
     var impact = ImpactReader(facts: facts).impact(present: options.present)
-    if let present = options.present { impact.lostWrites.learn(from: present, about: facts) }
+    impact.lostWrites.learn(from: options.present, and: options.countedLosses, about: facts)
+    impact.lostWrites.why = LossReason(facts: facts, lost: impact.lostWrites).why
     let findings = FindingDetectors(facts: facts, lostWrites: impact.lostWrites).findings()
     let accounts = OutageAccounts(facts: facts, findings: findings, values: values, longest: impact.writeOutage)
     let rootCause = accounts.rootCause

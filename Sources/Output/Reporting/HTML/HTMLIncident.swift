@@ -55,6 +55,7 @@ struct HTMLIncident {
     switch topic {
     case .cause: incident.rootCause.evidence
     case .loss: incident.impact.lostWrites.evidence
+    case .lossReason: incident.impact.lostWrites.why?.evidence ?? []
     case .clients:
       incident.timeline.filter { ["client", "pooler", "proxy"].contains(where: $0.kind.hasPrefix) }.map(\.evidence)
     case .now: incident.timeline.suffix(2).map(\.evidence)
@@ -67,10 +68,11 @@ struct HTMLIncident {
   private func answers(_ summary: IncidentSummary) -> String {
     let rows = summary.answers.map { answer in
       let text = HTMLText.escaped(answer.text)
-      let isLoss = answer.topic == .loss && incident.harmBadge != nil
+      let styled =
+        answer.topic == .loss ? HTMLText.element("span", ["class": "loss \(answer.style.rawValue)"], text) : text
       let links = evidence(for: answer.topic).distinct.prefix(3).map(HTMLText.link).joined(separator: " ")
       return
-        "<dt>\(answer.label)</dt><dd>\(isLoss ? HTMLText.element("span", ["class": "risk"], text) : text) \(links)</dd>"
+        "<dt>\(answer.label)</dt><dd>\(styled) \(links)</dd>"
     }
     let style = incident.harmBadge == nil ? incident.status.style : .critical
     return "<div class=\"answers \(style.rawValue)\"><dl>\n\(rows.joined(separator: "\n"))\n</dl></div>"

@@ -330,6 +330,10 @@ private let contract = """
     evidence [evidence]
     of_logged_clients logged_loss?+
     wal diverged_wal?+
+    why loss_reason?+
+  loss_reason: Why the new primary lacks the writes, and which setting prevents that
+    text text
+    evidence [evidence]
   logged_loss: The lost writes of the clients that log each write
     lower count
     upper count?: null if they may have lost more than their logs show
@@ -352,6 +356,7 @@ private let contract = """
     tables [changed_table]
     more_tables count: Changed tables that are not listed
     whole_transactions flag?+: If this or `complete` is false, the counts in `tables` are lower bounds
+    counted_at instant?+: When an earlier run of `check` counted the commits
   changed_table: The changes to the rows of one table
     database text?
     name text?: null if the table is unidentified; its counts may then be of TOAST chunks

@@ -45,6 +45,7 @@ let summaryContract = """
   lost_writes: Whether confirmed writes are missing
     verdict LostWritesVerdict
     text text?: null where the primary was never in question
+    why text?+: Why the new primary lacks them, and which setting prevents that
     lower count?+: The fewest lost writes
     upper count?+: The most lost writes
     scope LostWritesScope?+: Whose writes were counted; null if nobody's were

@@ -69,7 +69,12 @@ extension Incident {
     let errors = impact.errors.prefix(12).map { [groupedText($0.count), $0.text] }
     let lost = impact.lostWrites
     let text = "The answer above rests on these lines."
-    let loss = Entry(lead: "data loss", style: lost.verdict.style, text: text, evidence: lost.evidence)
+    let loss = Entry(
+      lead: "data loss",
+      style: lost.verdict.style,
+      text: text,
+      evidence: (lost.evidence + (lost.why?.evidence ?? [])).distinct
+    )
     let blocks: [Block] = [
       .table(
         Table(
@@ -79,7 +84,7 @@ extension Incident {
         )
       ),
       .text(impact.countsText), .table(Table(titles: ["Times", "Error"], rows: errors, right: [0])),
-      .text(restText(impact.errors.count - errors.count, "other error")), .entries(lost.evidence.isEmpty ? [] : [loss]),
+      .text(restText(impact.errors.count - errors.count, "other error")), .entries(loss.evidence.isEmpty ? [] : [loss]),
     ]
     return Section(title: "Impact", importance: .causes, blocks: blocks + lossTables)
   }

@@ -7,6 +7,7 @@ struct Answer {
     case clients = "Clients:"
     case now = "Now:"
     case loss = "Data lost?"
+    case lossReason = "Why lost:"
     case waits = "Why so long:"
     case soon = "Soon:"
     case advice = "Advice:"

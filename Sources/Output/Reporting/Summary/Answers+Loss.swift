@@ -9,7 +9,9 @@ extension Answers {
     let lost = incident.impact.lostWrites
     let isRead = lost.wal?.hasCommits != nil
     // A plain "no" from the log needs its proof only in the full report.
-    let isPlainNo = isBrief && lost.verdict == .none && lost.scope != nil && incident.status != .ongoing && !isRead
+    let isNo =
+      lost.verdict == .none && lost.scope != nil || lost.verdict == .unknown && lost.ofLoggedClients?.upper == 0
+    let isPlainNo = isBrief && isNo && incident.status != .ongoing && !isRead
     // The same holds for a loss that has a count.
     let isCounted = isBrief && lost.verdict == .confirmed && !isRead && lost.ofLoggedClients != nil
     var parts = [
@@ -66,6 +68,7 @@ extension Answers {
     case .possible where logged.lower > 0: "Probably \(logged.lossText)."
     case .possible where logged.upper == 0: "Possibly."
     case .possible: "Possibly \(logged.lossText)."
+    case .unknown where logged.upper == 0: "\(logged.unharmedText) Unknown for other clients."
     case .unknown: "Probably none of \(logged.writesText); at most \(groupedText(logged.upper ?? 0))."
     case .none: "\(logged.unharmedText) Unknown for other clients."
     }
@@ -83,6 +86,20 @@ extension LoggedLoss {
 extension Incident {
   /// After a change of primary, even "not known" is an answer.
   var hasLossToTell: Bool { concernsData && (hasNewLeader || !impact.lostWrites.isBlank || stepAfterLoss != nil) }
+
+  /// The warning for the member with the only copy of lost writes; nil if it has lost them, or the plan copies them.
+  func warningOfOnlyCopy(in report: Report) -> String? {
+    let lost: LostWrites = impact.lostWrites
+    guard status != .resolved, lost.verdict == .confirmed || impact.isLossSuspected, hasNewLeader,
+      let member = lost.wal?.member ?? oldPrimary
+    else { return nil }
+    let isOverwritten: Bool = findings.contains { [.rewindRan, .reinitRan].contains($0.code) && $0.member == member }
+    let isCopied: Bool = report.steps.contains { $0.code == .salvageDivergedWrites && $0.member == member }
+    guard !isOverwritten, !isCopied,
+      report.cluster.members.first(where: { $0.name == member })?.stateAtEnd != .streaming
+    else { return nil }
+    return "Copy \(member)'s data before it rejoins: that discards the only copy."
+  }
 
   /// A rank that only orders incidents.
   var likelihoodOfLoss: Int {

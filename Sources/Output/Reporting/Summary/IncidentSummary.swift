@@ -50,7 +50,7 @@ struct IncidentSummary {
       causes(in: report) + shortages + [
         Answer(.clients, clients(in: report, setting), style: incident.isFailing(in: report) ? .critical : .plain),
         Answer(.now, now.compactMap(\.self).joined(separator: " "), style: report.verdict.status.style),
-        loss(in: report, setting),
+        loss(in: report, setting), Answer(.lossReason, incident.impact.lostWrites.why?.text ?? ""),
         Answer(
           .waits,
           Answers.waits(
@@ -153,8 +153,11 @@ struct IncidentSummary {
     guard incident.hasLossToTell else { return other ?? Answer(.loss, "") }
     // The titles of the first release name no harm.
     let text = Answers.loss(in: incident, besideTitle: !report.isOfFirstRelease, isBrief: setting != .alone)
-    let step = incident.stepAfterLoss.map { " " + $0 } ?? ""
-    let both = other.map { "\($0.text) Incident \(number): \(text)" } ?? text
+    let hasQueries = incident.impact.lostWrites.wal?.rows != nil
+    let queries = hasQueries ? "check --format sql prints queries that list the rows." : nil
+    let step = [incident.stepAfterLoss, queries].compactMap { $0.map { " " + $0 } }.joined()
+    let own = text + (incident.warningOfOnlyCopy(in: report).map { " " + $0 } ?? "")
+    let both = other.map { "\($0.text) Incident \(number): \(own)" } ?? own
     return Answer(.loss, both + step, style: other?.style ?? incident.impact.lostWrites.verdict.style, gist: both)
   }
 
@@ -163,6 +166,7 @@ struct IncidentSummary {
     let worst = report.incidents.enumerated().max { $0.element.likelihoodOfLoss < $1.element.likelihoodOfLoss }
     guard let (index, other) = worst, other.likelihoodOfLoss > incident.likelihoodOfLoss else { return nil }
     let verdict = Answers.verdict(in: other, besideTitle: false, isAlone: false)
-    return Answer(.loss, "Incident \(index + 1): \(verdict)", style: other.impact.lostWrites.verdict.style)
+    let warning = other.warningOfOnlyCopy(in: report).map { " " + $0 } ?? ""
+    return Answer(.loss, "Incident \(index + 1): \(verdict)\(warning)", style: other.impact.lostWrites.verdict.style)
   }
 }

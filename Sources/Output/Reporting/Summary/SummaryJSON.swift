@@ -45,7 +45,8 @@ private struct SummaryDocument {
     let notes =
       summary.remarks.map(\.sentence)
       + [
-        summary.now?.text, summary.main?.incident.stepAfterLoss, summary.main?.answer(.soon),
+        summary.now?.text, report.incidents.lazy.compactMap { $0.warningOfOnlyCopy(in: report) }.first,
+        summary.main?.incident.stepAfterLoss, summary.main?.answer(.soon),
         summary.unreadFiles?.answer.text, summary.missing?.answer.text, summary.note.map(\.withFullStop),
       ]
       .compactMap(\.self)
@@ -91,6 +92,7 @@ private struct SummaryDocument {
       "lost_writes": [
         "verdict": .string(impact.lostWrites.verdict.rawValue),
         "text": text(incident.concernsData ? Answers.loss(in: incident) : nil),
+        "why": text(impact.lostWrites.why?.text),
         "lower": impact.lostWrites.lower.map(JSONValue.integer) ?? .null,
         "upper": impact.lostWrites.upper.map(JSONValue.integer) ?? .null,
         "scope": impact.lostWrites.countedScope.map { .string($0.rawValue) } ?? .null,

@@ -44,7 +44,7 @@ struct BriefReport {
     return switch answer.topic {
     case .line, .detail: cut < .quotes || summary.main?.moments.isEmpty != false
     case .also, .missing, .soon: cut < .asides || answer.style == .critical || !isBroken
-    case .waits: cut < .waits
+    case .waits, .lossReason: cut < .waits
     case .cause, .clients, .now, .loss, .advice, .known, .trouble, .position: true
     }
   }
@@ -270,8 +270,10 @@ extension Report {
         title,
       ]
     }
+    // `check` has no such option.
+    let hint = verdict.asked == nil ? " (--incident N explains one)" : ""
     return Table(
-      titles: ["#", "Began", "No writes", "Other incidents (--incident N explains one)"],
+      titles: ["#", "Began", "No writes", "Other incidents" + hint],
       rows: rows,
       right: [0, 2]
     )

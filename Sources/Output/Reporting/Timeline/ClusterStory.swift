@@ -106,6 +106,7 @@ package struct ClusterStory {
       Answer(.waits, Answers.waits(of: incident, beside: list.mainRows.compactMap(\.phase), besideReason: false)),
       Answer(.clients, clients(in: incident.impact)),
       Answer(.loss, loss, style: incident.impact.lostWrites.verdict.style),
+      Answer(.lossReason, incident.impact.lostWrites.why?.text ?? ""),
     ]
     return answers.filter { !$0.text.isEmpty }
   }

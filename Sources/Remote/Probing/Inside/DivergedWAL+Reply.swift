@@ -19,6 +19,11 @@ extension DivergedWAL {
     )
     from = answer["first"]?.string.flatMap { Instant(rfc3339: $0) }
     to = answer["last"]?.string.flatMap { Instant(rfc3339: $0) }
+    let ranges: [LostRows.Transactions]? = answer["transactions"]?.elements?.compactMap { range in
+      guard let first = range[0]?.integer, let last = range[1]?.integer else { return nil }
+      return LostRows.Transactions(first: first, last: last)
+    }
+    if let ranges, !ranges.isEmpty { rows = LostRows(transactions: ranges) }
   }
 
   private static func whyIncomplete(_ answer: JSONValue, of member: Member) -> String? {
@@ -36,7 +41,11 @@ extension DivergedWAL {
   }
 
   mutating func learn(tables answer: JSONValue) {
-    tables = (answer["list"]?.elements ?? []).prefix(20).map { table in
+    let all: [JSONValue] = answer["list"]?.elements ?? []
+    let written: [JSONValue] = all.filter { $0.count("inserts") + $0.count("updates") > 0 }
+    rows?.tables = written.compactMap(LostRows.Table.init)
+    rows?.unlistedTables = answer.count("more") + written.count { LostRows.Table($0) == nil }
+    tables = all.prefix(Self.mostTables).map { table in
       Table(
         database: table.name("database"),
         name: table.name("name"),
@@ -45,7 +54,18 @@ extension DivergedWAL {
         deletes: table.count("deletes")
       )
     }
-    moreTables = answer.count("more")
+    moreTables = answer.count("more") + all.dropFirst(Self.mostTables).count
+  }
+
+  private static let mostTables: Int = 20
+}
+
+extension LostRows.Table {
+  /// Nil for a table in a database that the leader lacks.
+  fileprivate init?(_ answer: JSONValue) {
+    guard let database = answer["database"]?.string else { return nil }
+    let name: [String] = [answer["schema"]?.string, answer["table"]?.string].compactMap(\.self)
+    self.init(database: database, name: name, tablespace: answer.count("space"), file: answer.count("node"))
   }
 }
 

@@ -61,6 +61,7 @@ struct WALInquiry {
     }
     guard let answer else { return .outOfReach(on: member.name, "it could not be asked") }
     guard var wal = DivergedWAL(answer, of: member) else { return nil }
+    wal.systemIdentifier = lineage["system"]?.string
     if wal.hasCommits == true, let changes = answer["changes"],
       let tables = ask("tables", Questions(patience: patience).tables(changes, on: leader), within: patience)
     {

@@ -11,6 +11,7 @@ enum CheckFormat: String, OutputFormat {
   case json
   case markdown
   case summary
+  case sql
 }
 
 struct CheckCommand: ParsableCommand {
@@ -25,7 +26,8 @@ struct CheckCommand: ParsableCommand {
     discussion: """
       Fetches the logs as 'analyze' does. Then it asks Patroni, PostgreSQL, etcd, HAProxy and PgBouncer from inside their \
       containers or hosts, and prints the report that follows from both. After a failover, the old primary's pg_waldump \
-      counts the commits that exist only there. It changes nothing.
+      counts the commits that exist only there. With --format sql, it prints the queries that list their rows in a copy of \
+      that member. It changes nothing.
 
       With --report, it queries the given addresses instead, and says which remedies of that report are still needed, \
       already done, or have become dangerous. The role pg_monitor is enough for that.
@@ -33,6 +35,7 @@ struct CheckCommand: ParsableCommand {
       EXAMPLES:
         failscope check --compose
         failscope check --compose -- -p shop
+        failscope check --compose --read-stopped -o lost.sql
         failscope check --sudo ssh://db1 ssh://db2 ssh://proxy
         failscope analyze incident/ --format json > incident.json
         failscope check --report incident.json --patroni pg1:8008 --patroni pg2:8008
@@ -117,7 +120,11 @@ struct CheckCommand: ParsableCommand {
   mutating func validate() throws {
     if wantsJSON { format = try format?.replacedByJSON() ?? .json }
     guard compose || !readStopped else { throw ValidationError("--read-stopped needs --compose") }
+    if format == nil, output?.hasSuffix(".sql") == true { format = .sql }
     guard report == nil else { return try validateForReport() }
+    guard format != .sql || redaction.redact.isEmpty else {
+      throw ValidationError("--format sql does not work with --redact")
+    }
     guard !sources.needsReport else { throw ValidationError("Addresses, certificates and saved lists need --report") }
     guard compose || !hosts.isEmpty else {
       throw ValidationError("Name what to ask: --compose, ssh://host or --report")
@@ -132,7 +139,7 @@ struct CheckCommand: ParsableCommand {
       ("hosts", !hosts.isEmpty), ("--compose", compose), ("--sudo", sudo), ("--since", since != nil), ("--full", full),
       ("--output", output != nil), ("--format summary", format == .summary), ("--client", !clients.isEmpty),
       ("--redact", !redaction.redact.isEmpty), ("--show-secrets", redaction.showSecrets),
-      ("--read-stopped", readStopped),
+      ("--read-stopped", readStopped), ("--format sql", format == .sql),
     ]
     if let (name, _) = others.first(where: \.1) { throw ValidationError("--report does not work with \(name)") }
     guard !sources.isEmpty else {
@@ -154,7 +161,8 @@ struct CheckCommand: ParsableCommand {
       output: options,
       redaction: redaction,
       patience: sources.timeout,
-      readsStopped: readStopped
+      readsStopped: readStopped,
+      writesQueries: format == .sql
     ).run()
   }
 
@@ -179,7 +187,7 @@ struct CheckCommand: ParsableCommand {
   private func text(of check: Check) throws -> String {
     let display = Display.standardOutput
     switch format {
-    case .terminal, .summary, nil:
+    case .terminal, .summary, .sql, nil:
       let options = TerminalOptions(width: display.width(width), color: display.isColored(color), ascii: ascii)
       return terminal(check, options: options)
     case .json: return try json(check)

@@ -2,8 +2,13 @@ import Model
 
 /// What `failscope check` has read from the members' WAL, which holds for all clients.
 extension LostWrites {
-  mutating func learn(from present: Present, about facts: IncidentFacts) {
-    guard let read = facts.divergedWAL(in: present) else { return }
+  mutating func learn(from present: Present?, and earlier: [CountedLoss], about facts: IncidentFacts) {
+    let read: DivergedWAL? = present.flatMap(facts.divergedWAL)
+    // A rewind or a rebuild removes the commits, or a part of them.
+    if let kept = facts.keptCount(among: earlier), kept.commits ?? 0 > read?.commits ?? 0 {
+      return learnCommits(kept, about: facts)
+    }
+    guard let read else { return }
     if read.hasCommits == true {
       learnCommits(read, about: facts)
     } else if read.isComplete || scope != .allClients {
@@ -13,9 +18,10 @@ extension LostWrites {
 
   private mutating func learnCommits(_ read: DivergedWAL, about facts: IncidentFacts) {
     let hasLoggedLoss = lower ?? 0 > 0
-    let isSynchronous = facts.change.map(facts.wereCommitsSynchronous) ?? false
+    let isSynchronous = read.wasSynchronous || facts.change.map(facts.wereCommitsSynchronous) == true
     if verdict == .none { evidence = [] }
     (wal, scope, explanation) = (read, nil, read.sentences)
+    wal?.wasSynchronous = isSynchronous
     upper = read.isComplete && facts.draft.changes.count < 2 ? read.commits : nil
     guard hasLoggedLoss || !isSynchronous else {
       (verdict, lower) = (.possible, nil)
@@ -53,8 +59,18 @@ extension LostWrites {
 }
 
 extension IncidentFacts {
+  /// The count of this takeover, which its new leader and minute name; another fork has another timeline.
+  fileprivate func keptCount(among counts: [CountedLoss]) -> DivergedWAL? {
+    let keys: [String] = draft.changes.compactMap(\.key)
+    let own: [DivergedWAL] = counts.filter { keys.contains($0.key) }.map(\.reading).filter { reading in
+      guard keys.count == 1, let counted = reading.timeline, let logged = timelineIDs?.from else { return true }
+      return counted == logged
+    }
+    return own.max { $0.commits ?? 0 < $1.commits ?? 0 }
+  }
+
   /// Whether the log shows that commits waited for the standby that was promoted.
-  fileprivate func wereCommitsSynchronous(before change: LeadershipChange) -> Bool {
+  func wereCommitsSynchronous(before change: LeadershipChange) -> Bool {
     let setting = changes.lastChange(of: "synchronous_commit", on: change.oldPrimary, upTo: change.acquiredAt)
     return changes.synchronousProof(of: change) != nil && CommitSettings.Wait(setting?.value ?? "on") == .standby
   }

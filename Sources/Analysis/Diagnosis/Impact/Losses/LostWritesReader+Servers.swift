@@ -32,7 +32,7 @@ extension LostWritesReader {
     return lost
   }
 
-  private func mayHaveDiscardedCommits(_ change: LeadershipChange) -> Bool {
+  func mayHaveDiscardedCommits(_ change: LeadershipChange) -> Bool {
     if let walBytes { return walBytes > TimelineFork.shutdownCheckpointBytes }
     return fork?.isSplit == true || facts.first(.forkFound, of: change.oldPrimary, in: sequel(of: change)) != nil
   }

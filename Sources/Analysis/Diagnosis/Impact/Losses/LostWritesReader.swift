@@ -43,10 +43,24 @@ struct LostWritesReader {
     if !isWhole, all.contains(where: { $0.verdict != .none && $0.ofLoggedClients?.upper != 0 }) {
       worst.removeUpperBounds()
     }
-    guard worst.scope == .loggedClients, let back = Self.reversal(in: facts) else { return worst }
+    guard worst.verdict == .none else { return worst }
+    guard worst.scope == .loggedClients, let back = Self.reversal(in: facts) else { return doubting(worst, in: facts) }
     return Self(facts: facts, change: facts.change).found(.unknown, by: [back.began].compactMap(\.self)) {
       "\(back.member) led again at \(back.from.timeOfDay) and may not have had the writes of the time between."
     }
+  }
+
+  /// After two primaries or discarded WAL, clients that lost nothing do not speak for the others.
+  private static func doubting(_ none: LostWrites, in facts: IncidentFacts) -> LostWrites {
+    let hadTwoPrimaries: Bool = facts.overlap?.isProven == true || facts.draft.has(.strayPrimary)
+    let hasDiscardedWAL: Bool =
+      none.scope == .loggedClients
+      && facts.draft.changes.prefix(mostChanges).contains { Self(facts: facts, change: $0).mayHaveDiscardedCommits($0) }
+    guard hadTwoPrimaries || hasDiscardedWAL else { return none }
+    var lost: LostWrites = none
+    (lost.verdict, lost.scope, lost.upper) = (hadTwoPrimaries ? .possible : .unknown, nil, nil)
+    if hadTwoPrimaries { lost.explanation = "Whatever reached the second primary is lost." }
+    return lost
   }
 
   /// A later term of a lost primary that has not caught up, so that a count of rows on its successor proves nothing.

@@ -1,34 +1,46 @@
 """Asks the primary for the names of the tables that another member's WAL knows only by the numbers of their files."""
 from contextlib import closing
-from typing import Dict, List, Optional, Tuple
+from typing import Dict, List, NamedTuple, Optional, Tuple
 
 from probe import Json, Probe, rows
 
-MOST_TABLES = 20
 COUNTS = ("inserts", "updates", "deletes")
-RELATIONS = """SELECT space, node, quote_ident(nspname) || '.' || quote_ident(relname), c.oid >= 16384 AND relkind IN ('r', 'm')
+RELATIONS = """SELECT space, node, quote_ident(nspname) || '.' || quote_ident(relname), c.oid >= 16384 AND relkind IN ('r', 'm'),
+                      nspname::text, relname::text
                FROM unnest(%s::bigint[], %s::bigint[]) AS files (space, node)
                JOIN pg_class c ON c.oid = pg_filenode_relation(space::oid, node::oid)
                JOIN pg_namespace n ON n.oid = relnamespace"""
 
 
+class Relation(NamedTuple):
+    name: Optional[str]
+    is_user_table: bool
+    # Unquoted, for the queries that list the lost rows.
+    schema: Optional[str]
+    table: Optional[str]
+
+
+UNIDENTIFIED = Relation(None, True, None, None)
+
+
 class Round(Probe):
-    def relations(self, database: Optional[str], changes: List[Json]) -> Dict[Tuple[int, int], Tuple[str, bool]]:
+    def relations(self, database: Optional[str], changes: List[Json]) -> Dict[Tuple[int, int], Relation]:
         # Since the fork, the primary may have given the number of a new file to another table.
         shared = [change for change in changes if not change["is_new"]]
         if not database or not shared:
             return {}
         with closing(self.connect(database)) as link:
             found = rows(link, RELATIONS, [change["space"] for change in shared], [change["node"] for change in shared])
-        return {(space, node): (name, is_user_table) for space, node, name, is_user_table in found}
+        return {(space, node): Relation(*rest) for space, node, *rest in found}
 
     def tables_in(self, database: Optional[str], changes: List[Json]) -> List[Json]:
         relations = self.relations(database, changes)
         tables = []
         for change in changes:
-            name, is_user_table = relations.get((change["space"], change["node"]), (None, True))
-            if is_user_table:
-                tables.append({"database": database, "name": name, **{count: change[count] for count in COUNTS}})
+            relation = relations.get((change["space"], change["node"]), UNIDENTIFIED)
+            if relation.is_user_table:
+                tables.append({"database": database, "name": relation.name, "schema": relation.schema, "table": relation.table,
+                               **{key: change[key] for key in ("space", "node", *COUNTS)}})
         return tables
 
     def tables(self, answer: Json) -> Optional[str]:
@@ -42,7 +54,7 @@ class Round(Probe):
         for database in {change["database"] for change in changes}:
             tables += self.tables_in(databases.get(database), [change for change in changes if change["database"] == database])
         tables.sort(key=lambda table: (-sum(table[count] for count in COUNTS), table["database"] or "", table["name"] or ""))
-        answer.update(list=tables[:MOST_TABLES], more=len(tables[MOST_TABLES:]) + self.request["changes"]["more"])
+        answer.update(list=tables, more=self.request["changes"]["more"])
         return None
 
     def ask(self) -> None:

@@ -14,6 +14,8 @@ Counts = Dict[File, List[int]]
 LONGEST_LINE = 1 << 20
 MOST_REMEMBERED = 100000
 MOST_REPORTED = 300
+MOST_TRANSACTIONS = 2000000
+MOST_RANGES = 50000
 
 INSERTS, UPDATES, DELETES = range(3)
 ROW_CHANGES = {"INSERT": INSERTS, "MULTI_INSERT": INSERTS, "UPDATE": UPDATES, "HOT_UPDATE": UPDATES, "DELETE": DELETES}
@@ -71,6 +73,23 @@ def parse(line: str) -> Optional[Record]:
                   int(previous_high, 16) << 32 | int(previous_low, 16), int(length), line[found.end():])
 
 
+def subtransactions(record: Record) -> List[int]:
+    """Those that a commit or abort record lists; a commit lists none that was rolled back."""
+    listed = SUBTRANSACTIONS.search(record.details)
+    return [int(word[:10]) for word in listed.group(1).split()] if listed else []
+
+
+def ranges(numbers: Set[int]) -> List[List[int]]:
+    """The first and the last number of each run."""
+    runs: List[List[int]] = []
+    for number in sorted(numbers):
+        if runs and runs[-1][1] + 1 == number:
+            runs[-1][1] = number
+        else:
+            runs.append([number, number])
+    return runs
+
+
 class Tally:
     """Takes records in their order, best from some way before the fork."""
 
@@ -82,6 +101,8 @@ class Tally:
         self.last: Optional[str] = None
         self.prepared: Set[int] = set()
         self.committed: Counts = {}
+        # The counted transactions and their subtransactions; each row that they wrote has one of these as its xmin.
+        self.xids: Set[int] = set()
         self.undecided: Dict[int, Counts] = {}
         self.undecided_size = 0
         # Transactions from this ID on were read from their beginning.
@@ -167,9 +188,7 @@ class Tally:
             self.add_commit(xid, record, changes)
 
     def take_changes(self, xid: int, record: Record) -> List[Tuple[File, List[int]]]:
-        listed = SUBTRANSACTIONS.search(record.details)
-        children = [int(word[:10]) for word in listed.group(1).split()] if listed else []
-        changes = [change for part in [xid] + children for change in self.undecided.pop(part, {}).items()]
+        changes = [change for part in [xid] + subtransactions(record) for change in self.undecided.pop(part, {}).items()]
         self.undecided_size -= len(changes)
         return changes
 
@@ -182,6 +201,8 @@ class Tally:
         if catalogues <= STATISTICS and is_whole:
             return
         self.commits += 1
+        if len(self.xids) <= MOST_TRANSACTIONS:
+            self.xids.update([xid], subtransactions(record))
         if not is_whole:
             self.has_whole_transactions = False
         if any(catalogues - STATISTICS - LARGE_OBJECTS):
@@ -216,8 +237,14 @@ class Tally:
         return {"space": space, "database": None if database in self.new_databases else database, "node": node, "is_new": self.is_new(file),
                 "inserts": max(counts[INSERTS], 0), "updates": counts[UPDATES], "deletes": counts[DELETES]}
 
+    def transactions(self) -> Optional[List[List[int]]]:
+        """None if there are too many, since a part of them would list too few rows."""
+        runs = ranges(self.xids.copy())
+        return runs if len(self.xids) <= MOST_TRANSACTIONS and len(runs) <= MOST_RANGES else None
+
     def answer(self) -> Json:
         ranked = sorted(self.committed.copy().items(), key=lambda entry: -sum(entry[1]))
         changes = {"files": [self.describe(*entry) for entry in ranked[:MOST_REPORTED]], "more": len(ranked[MOST_REPORTED:])}
         return {"commits": self.commits, "schema_commits": self.schema_commits, "prepared": len(self.prepared),
-                "first": self.first, "last": self.last, "changes": changes, "whole_transactions": self.has_whole_transactions}
+                "first": self.first, "last": self.last, "changes": changes, "whole_transactions": self.has_whole_transactions,
+                "transactions": self.transactions()}
