@@ -128,6 +128,17 @@ class Failover:
             self.wait("the old primary to diverge", lambda: "forked off" in self.log())
         return new
 
+    def repair(self, new: str) -> None:
+        """Lets Patroni rewind the killed old primary, or rebuild it."""
+        self.site.sql(new, "CHECKPOINT")
+        if self.case.state == "cut off":
+            self.site.mend_network(self.old)
+        if self.case.state == "diverged":
+            sites.remove_data(self.site, self.old)
+        self.site.control("start", self.old)
+        query = f"count(*) = {len(self.standbys)} FROM pg_stat_replication WHERE state = 'streaming'"
+        self.wait("the old primary to stream", lambda: self.holds(new, query))
+
 
 @dataclass(frozen=True)
 class Operator:
@@ -152,18 +163,22 @@ class Operator:
         return self.run(f"{name}.txt", arguments, log), json.loads(self.run(f"{name}.json", [*arguments, "--json"], log))
 
 
+def check_arguments(site: Site, case: cases.Case) -> list[str]:
+    if case.is_compose:
+        return ["check", "--compose", *(["--read-stopped"] if case.state == "killed" else [])]
+    # On loopback, the login is root's, and the machine may be too busy for the usual timeout.
+    options = ["--sudo"] if case.place == "hosts" else ["--timeout", "30"]
+    return ["check", *options, *(f"ssh://{host}" for host in site.containers)]
+
+
 def check(operator: Operator, case: cases.Case, old: str, result: Result) -> tuple[str, dict]:
     site = operator.site
-    if not case.is_compose:
-        # On loopback, the login is root's, and the machine may be too busy for the usual timeout.
-        options = ["--sudo"] if case.place == "hosts" else ["--timeout", "30"]
-        return operator.ask("check", ["check", *options, *(f"ssh://{host}" for host in site.containers)])
-    if case.state != "killed":
-        return operator.ask("check", ["check", "--compose"])
+    if not case.is_compose or case.state != "killed":
+        return operator.ask("check", check_arguments(site, case))
     before = sites.inventory(site, old)
     screen, report = operator.ask("check-without-option", ["check", "--compose"])
     result.faults += judging.of_unread_container(screen, report, case.loses)
-    answer = operator.ask("check", ["check", "--compose", "--read-stopped"])
+    answer = operator.ask("check", check_arguments(site, case))
     after = sites.inventory(site, old)
     result.faults += [f"check changed the {name}: {set(before[name]) ^ set(after[name])}" for name in before if before[name] != after[name]]
     return answer
@@ -190,9 +205,11 @@ def compare(operator: Operator, case: cases.Case, result: Result) -> None:
     if log:
         judge_log(operator, survivor, log, result)
     screen, report = check(operator, case, old, result)
+    queries = operator.run("lost.sql", [*check_arguments(site, case), "--format", "sql"], "") if case.loses else None
     if case.state != "killed":
         site.control("kill", old)
-    truth = difference.between(difference.read_copy(sites.copy_data(site, old)), survivor)
+    copy = difference.read_copy(sites.copy_data(site, old), queries)
+    truth = difference.between(copy, survivor)
     lost = judging.lost_writes(report)
     result.lost, result.counted = len(truth.batches), (lost.get("wal") or {}).get("commits")
     result.faults += judging.of_count(lost, site.layout.names[old], truth, is_synchronous=case.state == "cut off")
@@ -200,6 +217,13 @@ def compare(operator: Operator, case: cases.Case, result: Result) -> None:
     result.faults += judging.of_screen(screen, result.lost)
     if case.loses != (result.lost > 0):
         raise RuntimeError(f"{result.lost} commits were lost, which is not as planned")
+    result.faults += judging.of_rows(copy.listed, truth)
+    # The hosts on loopback cannot start a member again.
+    if case.loses and case.place != "loopback":
+        failover.repair(new)
+        for arguments in [check_arguments(site, case)] + [["--compose"]] * case.is_compose:
+            name = arguments[0].removeprefix("--")
+            result.faults += judging.of_kept_count(name, operator.ask(f"{name}-repaired", arguments)[1], result.lost)
 
 
 def play(failscope: str, on_loopback: bool, output: Path, seed: int) -> Result:

@@ -33,6 +33,18 @@ def of_count(lost: dict, member: str, truth: Difference, is_synchronous: bool = 
             yield f"{key}: {told.get(key)}, but should be {value}"
 
 
+def of_rows(listed: dict[str, list[tuple[str, int, str]]], truth: Difference) -> Iterator[str]:
+    for table in sorted(listed.keys() | truth.written.keys()):
+        if listed.get(table) != truth.written.get(table):
+            yield f"the queries list {len(listed.get(table, []))} rows of {table}, not the {len(truth.written.get(table, []))} lost ones"
+
+
+def of_kept_count(name: str, report: dict, commits: int) -> Iterator[str]:
+    wal = lost_writes(report).get("wal") or {}
+    if wal.get("commits") != commits or not wal.get("counted_at"):
+        yield f"after the repair, {name} reports {wal.get('commits')} commits, counted at {wal.get('counted_at')}"
+
+
 def of_plan(plan: list[dict], has_loss: bool) -> Iterator[str]:
     codes = [step["code"] for step in plan]
     if has_loss:

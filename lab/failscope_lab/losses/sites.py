@@ -56,6 +56,12 @@ def copy_data(site: Site, member: str) -> Path:
     return copy
 
 
+def remove_data(site: Site, member: str) -> None:
+    """Patroni rebuilds a stopped member that it finds without data."""
+    data = (site.volume(member) if isinstance(site, ComposeSite) else site.disk(member)) / "data"
+    subprocess.run(["find", data, "-mindepth", "1", "-delete"], check=True)
+
+
 def inventory(site: Site, member: str) -> dict[str, list[str]]:
     """What reading a stopped container must leave as it was. The archive has the files' owners, modes and times too."""
     archive = subprocess.check_output(["docker", "cp", f"{site.layout.container(member)}:{DATA}", "-"], env=site.environment)
