@@ -91,7 +91,7 @@ extension Incident {
   func warningOfOnlyCopy(in report: Report) -> String? {
     let lost: LostWrites = impact.lostWrites
     guard status != .resolved, lost.verdict == .confirmed || impact.isLossSuspected, hasNewLeader,
-      let member = lost.wal?.member ?? oldPrimary
+      let member = lost.wal?.member ?? (oldPrimary == newPrimary ? interimLeaders?.last?.member : oldPrimary)
     else { return nil }
     let isOverwritten: Bool = findings.contains { [.rewindRan, .reinitRan].contains($0.code) && $0.member == member }
     let isCopied: Bool = report.steps.contains { $0.code == .salvageDivergedWrites && $0.member == member }
