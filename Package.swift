@@ -78,11 +78,11 @@ let package = Package(
     library("CZlib", pkgConfig: "zlib", package: "zlib1g-dev"),
     library("CZstd", pkgConfig: "libzstd", package: "libzstd-dev"),
     library("CSodium", pkgConfig: "libsodium", package: "libsodium-dev"),
-    // Optimising it takes seconds, and saves the tests on long logs minutes.
+    // Optimising it takes seconds, and saves the tests on long logs minutes. The frontend's flag overrides -Onone.
     .target(
-      name: "CByteScan",
-      path: "Sources/Support/CByteScan",
-      cSettings: [.unsafeFlags(["-O2"], .when(configuration: .debug))]
+      name: "LineLoop",
+      path: "Sources/Support/LineLoop",
+      swiftSettings: settings + [.unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release))]
     ),
     // The headers of libpq and libarchive are needed here, the libraries only when they are loaded: see
     // docs/development/decisions.md.
@@ -100,16 +100,15 @@ let package = Package(
     // MARK: Input: from bytes to events
     // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
     module("Input/Vocabulary"),
-    module("Input/Parsers", on: ["Vocabulary", "CByteScan", "CPCRE2", "CYAML"]),
+    module("Input/Parsers", on: ["Vocabulary", "LineLoop", "CPCRE2", "CYAML"]),
     module(
       "Model",
-      on: ["Vocabulary", "JSON", "CByteScan"] + algorithms
+      on: ["Vocabulary", "JSON", "LineLoop"] + algorithms
     ),
     module("Input/Reading", on: ["Platform", "Model", "Parsers", "CZlib", "CZstd"]),
     module("Input/Configuration", on: ["Model", "Parsers", "Secrets"]),
     .target(
       name: "BundledParsers",
-      dependencies: ["CByteScan"],
       path: "Sources/Input/BundledParsers",
       swiftSettings: settings,
       plugins: ["BundleParsersPlugin"]
@@ -172,7 +171,7 @@ let package = Package(
     // MARK: Tests
     tests(of: "Analyzer"),
     tests(of: "Bundles"),
-    tests(of: "CByteScan"),
+    tests(of: "LineLoop"),
     tests(of: "Clocks"),
     tests(of: "Configuration"),
     tests(of: "Diagnosis", with: ["Analyzer", "Reporting"], exclude: ["Drivers", "Scenarios"]),

@@ -1,12 +1,11 @@
 import Analyzer
 import BundledParsers
-import CByteScan
 import Model
 import Reading
 import TestSupport
 import Testing
 
-/// The loop in C takes only lines that a line feed follows, so the same lines with another byte after them are the oracle.
+/// The loop leaves a line with a trailing blank to the search among all heads, so such lines are the oracle.
 struct LineLoopTests {
   private static let examples: [[String]] = {
     var documented = ParserCatalogue()
@@ -16,13 +15,13 @@ struct LineLoopTests {
     }
   }()
 
-  private func classified(_ lines: [String], endingIn end: UInt8, program: String?) -> Classified {
+  private func classified(_ lines: [String], endingIn end: String, program: String?) -> Classified {
     var batch = LineBatch(bytes: [], lines: [], programs: program.map { [$0] } ?? [])
-    for (index, line) in lines.enumerated() {
+    for (index, line) in lines.map({ $0 + end }).enumerated() {
       var record = LineRecord(start: batch.bytes.count, length: line.utf8.count, source: SourceID(0), number: index + 1)
       if program != nil { record.program = 0 }
       batch.lines.append(record)
-      batch.bytes += line.utf8 + [end]
+      batch.bytes += line.utf8 + [0x0A]
     }
     var classifier = Classifier(catalogue: .bundled)
     var output = Classified()
@@ -41,7 +40,7 @@ struct LineLoopTests {
         return [line] + others.shuffled(using: &random).prefix(2)
       }
       let (quick, slow) = (
-        classified(lines, endingIn: 0x0A, program: program), classified(lines, endingIn: 0, program: program)
+        classified(lines, endingIn: "", program: program), classified(lines, endingIn: " ", program: program)
       )
       #expect(Set(quick.events).symmetricDifference(slow.events).map { "\($0.message): \($0.text)" } == [])
       #expect(Set(quick.readings).symmetricDifference(slow.readings).map { lines[$0.line - 1] } == [])

@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 import TestSupport
 import Testing
@@ -53,10 +52,9 @@ struct TroubleRuleTests {
           rest?.firstRange(of: fragment).map { line[$0.upperBound...] }
         } != nil
       }
-      var found = [Int32](repeating: 0, count: 32)
-      let padded = PaddedText(Array(line.utf8))
-      let count = withExtendedLifetime(padded) { tables.lend { signs_find($0, padded.text, nil, .max, &found, 32) } }
-      #expect(found.prefix(count).map(Int.init).sorted() == expected, "\(line)")
+      let bytes = Array(line.utf8)
+      let found = tables.signs(in: bytes.span, message: nil, scope: .max)
+      #expect(found.map(Int.init).sorted() == expected, "\(line)")
     }
   }
 

@@ -1,4 +1,3 @@
-import CByteScan
 public import Model
 import Reading
 

@@ -1,4 +1,3 @@
-import CByteScan
 import Algorithms
 import Clocks
 public import Model

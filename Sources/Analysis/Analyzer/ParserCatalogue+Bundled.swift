@@ -5,8 +5,7 @@ extension ParserCatalogue {
   public static var bundled: ParserCatalogue {
     ParserCatalogue(
       definitions: BundledParsers.definitions,
-      tables: BundledParsers.tables,
-      functions: BundledParsers.heads
+      tables: BundledParsers.tables
     )
   }
 }

@@ -14,17 +14,8 @@ func generatedSource(
   return """
     // Generated from the parser files. Do not edit.
 
-    public import CByteScan
-
-    \(catalogue.messageFunctions)
-
     extension BundledParsers {
-      /// The heads as functions, in the order of `definitions`.
-      public static let heads: [head_function?] = [
-    \(catalogue.headFunctions)
-      ]
-
-      /// The compact form that `ParserCatalogue(definitions:tables:functions:)` reads.
+      /// The compact form that `ParserCatalogue(definitions:tables:)` reads.
       public static let definitions = \(definitions.debugDescription)
       public static let tables: [UInt64] = words(\(tables.count), in: \(literal(of: tables).debugDescription))
 

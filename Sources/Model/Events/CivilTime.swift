@@ -1,3 +1,5 @@
+import LineLoop
+
 /// A date and time of day as a calendar shows it, and its conversion to and from epoch milliseconds.
 ///
 /// Uses the proleptic Gregorian calendar in closed form (days counted from 0000-03-01), so that parsing a log line
@@ -46,7 +48,7 @@ public struct CivilTime: Hashable, Sendable {
 
   /// Whether every field lies in its calendar range (a leap second 60 is accepted).
   public var isValid: Bool {
-    (1...12).contains(month) && (1...Self.daysIn(month: month, year: year)).contains(day)
+    Gregorian.isDate(year: year, month: month, day: day)
       && (0...23).contains(hour) && (0...59).contains(minute) && (0...60).contains(second)
       && (0...999).contains(millisecond)
   }
@@ -55,12 +57,7 @@ public struct CivilTime: Hashable, Sendable {
 
   /// Days from 1970-01-01 to the given date.
   public static func dayNumber(year: Int, month: Int, day: Int) -> Int {
-    let shiftedYear = month <= 2 ? year - 1 : year
-    let era = shiftedYear.floorDivided(by: 400)
-    let yearOfEra = shiftedYear - era * 400
-    let dayOfYear = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1
-    let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
-    return era * 146_097 + dayOfEra - 719_468
+    Gregorian.dayNumber(year: year, month: month, day: day)
   }
 
   public static func year(at milliseconds: Int64) -> Int {
@@ -72,9 +69,7 @@ public struct CivilTime: Hashable, Sendable {
     Int64(dayNumber(year: year, month: 1, day: 1)) * millisecondsPerDay
   }
 
-  public static func isLeap(year: Int) -> Bool {
-    year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)
-  }
+  public static func isLeap(year: Int) -> Bool { Gregorian.isDate(year: year, month: 2, day: 29) }
 
   @inline(__always)
   private static func date(ofDay day: Int) -> (year: Int, month: Int, day: Int) {
@@ -87,14 +82,6 @@ public struct CivilTime: Hashable, Sendable {
     let month = shiftedMonth < 10 ? shiftedMonth + 3 : shiftedMonth - 9
     let year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0)
     return (year, month, dayOfYear - (153 * shiftedMonth + 2) / 5 + 1)
-  }
-
-  private static func daysIn(month: Int, year: Int) -> Int {
-    switch month {
-    case 2: isLeap(year: year) ? 29 : 28
-    case 4, 6, 9, 11: 30
-    default: 31
-    }
   }
 
   // MARK: Text

@@ -1,14 +1,6 @@
-public import CByteScan
+public import LineLoop
 
-/// Where the payload of one line lies, who wrote it, and when its collector received it.
-public typealias LineRecord = line_record
-
-extension line_record {
-  /// - `start`: offset of the payload in `LineBatch.bytes`, which has no prefix and no line end.
-  /// - `source`: the stream that the line belongs to; an index into the reader's sources.
-  /// - `number`: that of the line in its own input file, from 1 on.
-  /// - `outer`: the collector's time (docker, kubelet, journald, syslog), if the framing prints one.
-  /// - `program`: index into `LineBatch.programs` of the syslog identifier or file-name hint; -1 if there is none.
+extension LineRecord {
   @inlinable
   public init(start: Int, length: Int, source: SourceID, number: Int, outer: Stamp? = nil, program: Int32 = -1) {
     self.init(
@@ -17,12 +9,9 @@ extension line_record {
       source: Int32(truncatingIfNeeded: source.index),
       program: program,
       number: Int64(number),
-      outer: line_time(outer)
+      outer: LineTime(outer)
     )
   }
-
-  /// Where the payload is in `LineBatch.bytes`.
-  public var range: Range<Int> { Int(start)..<Int(start) + Int(length) }
 }
 
 /// A run of consecutive lines and the bytes that they point into.
@@ -46,29 +35,29 @@ public struct LineBatch: Sendable {
   }
 }
 
-extension line_time {
-  /// A stamp as C code has it; none for nil.
+extension LineTime {
+  /// A stamp as the line loop has it; none for nil.
   @inlinable
   public init(_ stamp: Stamp?) {
     self.init()
     guard let stamp else { return }
     milliseconds = stamp.milliseconds
-    zone_offset = stamp.zoneOffset ?? 0
+    zoneOffset = stamp.zoneOffset ?? 0
     resolution = stamp.resolution
     missing = stamp.missing.rawValue
-    kind = UInt8(truncatingIfNeeded: stamp.zoneOffset == nil ? TIME_UNZONED.rawValue : TIME_ZONED.rawValue)
+    kind = stamp.zoneOffset == nil ? .unzoned : .zoned
   }
 }
 
 extension Stamp {
-  /// A time that C code has read; nil if there was none.
+  /// A time that the line loop has read; nil if there was none.
   @inlinable
-  public init?(_ time: line_time) {
-    guard time.kind != UInt8(truncatingIfNeeded: TIME_NONE.rawValue) else { return nil }
+  public init?(_ time: LineTime) {
+    guard time.kind != .none else { return nil }
     self.init(
       milliseconds: time.milliseconds,
       missing: Missing(rawValue: time.missing) ?? .nothing,
-      zoneOffset: time.kind == UInt8(truncatingIfNeeded: TIME_ZONED.rawValue) ? time.zone_offset : nil,
+      zoneOffset: time.kind == .zoned ? time.zoneOffset : nil,
       resolution: time.resolution
     )
   }

@@ -1,5 +1,5 @@
 import Algorithms
-import CByteScan
+import LineLoop
 import Reading
 
 /// Splits what the script prints, `failscope.host/1`, into marks and the bytes between them.
@@ -69,16 +69,7 @@ struct HostReply {
     pending.replaceSubrange(start..., with: Array(kept.map { [pending] in pending[$0] }))
   }
 
-  private func find(_ word: [UInt8], from start: Int) -> Int? {
-    pending.withUnsafeBufferPointer { all in
-      var place = start
-      while let base = all.baseAddress, place + word.count <= all.count {
-        if memcmp(base + place, word, word.count) == 0 { return place }
-        place += 1 + byte_find(base + place + 1, all.count - place - 1, word[0], word[0])
-      }
-      return nil
-    }
-  }
+  private func find(_ word: [UInt8], from start: Int) -> Int? { pending.span.firstIndex(of: word.span, from: start) }
 }
 
 /// What a log's path on a host says about it, in words of our own, so that no host chooses a name here.

@@ -1,5 +1,4 @@
 import BundledParsers
-import CByteScan
 import CFuzzer
 import Model
 import Platform
@@ -10,19 +9,15 @@ import SystemPackage
 enum Fuzzer {
   static let catalogue = ParserCatalogue(
     definitions: BundledParsers.definitions,
-    tables: BundledParsers.tables,
-    functions: BundledParsers.heads
+    tables: BundledParsers.tables
   )
   static let path = "\(System.temporaryFolder)/input-\(UInt64.random(in: 0 ... .max)).log"
 
   /// libFuzzer's buffer has the exact size, so that one byte too many is noticed.
   static func scan(_ bytes: UnsafeBufferPointer<UInt8>) {
-    for scanner in [byte_scan_lines, byte_scan_lines_plainly] {
-      var (scan, count) = (line_scan(), 0)
-      var lines = [line_range](repeating: line_range(), count: 70)
-      while scan.scanned < bytes.count { count += scanner(bytes.baseAddress, bytes.count, &scan, &lines, lines.count) }
-      precondition(count == bytes.count { $0 == 0x0A })
-    }
+    var (scan, lines) = (LineScan(), [LineRange]())
+    scan.findLines(in: bytes.span, upTo: bytes.count, appendingTo: &lines)
+    precondition(lines.count == bytes.count { $0 == 0x0A })
   }
 
   static func read(_ bytes: UnsafeBufferPointer<UInt8>) {

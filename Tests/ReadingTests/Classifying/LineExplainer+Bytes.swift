@@ -1,10 +1,9 @@
-import CByteScan
 @testable import Reading
 
 extension LineExplainer {
-  /// Explains any bytes; the fast way begins with the search of `line_run`, and the slow way has no cached minute.
+  /// Explains any bytes; the fast way begins with the search of `LineSifter`, and the slow way has no cached minute.
   mutating func explain(_ line: [UInt8], program: String? = nil) -> [LineExplanation] {
-    if recognizer.isExhaustive { source.minute = time_cache() }
+    if recognizer.isExhaustive { source.times = TimeCache() }
     let named = program.map { recognizer.catalogue.component(ofProgram: $0) } ?? -1
     return Self.withText(of: line.span) { line in
       explanations(underLatestHead(line, named: named) ?? recognizer.recognize(line, &source, named: named), line)
@@ -13,8 +12,8 @@ extension LineExplainer {
 
   private mutating func underLatestHead(_ line: LineText, named: Int) -> Recognition? {
     guard !recognizer.isExhaustive else { return nil }
-    var fit = head_fit()
-    let result = recognizer.catalogue.tables.lend { line_latest_head($0, nil, Int32(named), line, &source, &fit) }
-    return result == HEAD_MISMATCH ? nil : recognizer.fitted(Int(source.heads.0), line, &source)
+    var finder = MessageFinder(recognizer.tables, patterns: recognizer.dispatcher)
+    guard finder.hasLatestHead(line.bytes.span, named: Int32(named), &source) else { return nil }
+    return recognizer.fitted(Int(source.heads[0]), line, &source)
   }
 }

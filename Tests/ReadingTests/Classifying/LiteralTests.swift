@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 @testable import Reading
 import TestSupport
@@ -39,14 +38,14 @@ struct LiteralTests {
     var recognizer = Recognizer(catalogue)
     let literals = RuleLiterals(catalogue, besides: recognizer.traitFinder.literals)
     let lines = catalogue.messages.filter { $0.event != nil }.flatMap(\.examples).map(\.line)
-    var source = line_source_new()
+    var source = SourceState()
     var passedOver: [String] = []
     for line in lines {
-      let padded = PaddedText(line.utf8)
-      let groups = literals.groupsOfTraits(inPlainLine: padded.text) {
+      let padded = OwnedText(line.utf8)
+      let (_, isPlain) = literals.search(padded.text) {
         recognizer.mayHaveMessage(of: $0, padded.text, &source)
       }
-      if groups != nil, case let found = recognizer.recognize(padded.text, &source, named: -1),
+      if isPlain, case let found = recognizer.recognize(padded.text, &source, named: -1),
         recognizer.hasEvent(found)
       {
         passedOver.append(line)

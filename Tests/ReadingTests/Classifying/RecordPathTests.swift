@@ -17,7 +17,7 @@ struct RecordPathTests {
 
   private func json(_ text: String) throws -> String { String(decoding: try JSONEncoder().encode(text), as: UTF8.self) }
 
-  /// A line at the end of its batch lacks the padding that the loop in C needs, so that Swift classifies it.
+  /// The loop leaves a line with a trailing blank to the search among all heads.
   @Test(arguments: 0..<UInt64(20)) func theLoopAgreesWithLinesTakenSingly(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     let lines = try (0..<300).flatMap { _ -> [String] in
@@ -32,7 +32,7 @@ struct RecordPathTests {
     var single = Classified()
     var classifier = Classifier(catalogue: Fixture.catalogue)
     for (number, line) in lines.enumerated() {
-      classifier.consume(Fixture.batch([(0, line)], firstArrival: number), into: &single)
+      classifier.consume(Fixture.batch([(0, line + " ")], firstArrival: number), into: &single)
     }
     classifier.finish(into: &single)
     let whole = Fixture.classified(lines)

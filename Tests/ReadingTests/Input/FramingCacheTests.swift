@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 @testable import Reading
 import TestSupport
@@ -70,10 +69,9 @@ import Testing
       cache.remember(try #require(found), LineOrigin(source: SourceID(host), program: -1), bytes.span, bytes.indices)
     }
     let cached = (0..<300).filter { host in
-      var bytes = line(host: host, second: 21)
+      let bytes = line(host: host, second: 21)
       let range = LineRange(start: 0, end: UInt32(bytes.count))
-      bytes += repeatElement(0x0A, count: 64)
-      return cache.find(&bytes, [range], number: 1, &writer) == 1
+      return cache.find(bytes, [range], number: 1, &writer) == 1
     }
     #expect(cached == Array(0..<256))
   }
@@ -88,8 +86,7 @@ import Testing
       cache.remember(try #require(found), LineOrigin(source: SourceID(index), program: -1), bytes.span, bytes.indices)
     }
     for line in lines {
-      var bytes = line + repeatElement(0x0A, count: 64)
-      let found = cache.find(&bytes, [LineRange(start: 0, end: UInt32(line.count))], number: 1, &writer)
+      let found = cache.find(line, [LineRange(start: 0, end: UInt32(line.count))], number: 1, &writer)
       #expect(found == 1)
     }
   }

@@ -1,4 +1,3 @@
-import CByteScan
 import Foundation
 import Model
 @testable import Reading
@@ -42,7 +41,9 @@ import Testing
     ("2025-08-10 21:57:23 2025-08-10 21:57:23,001 INFO: x", false),
   ])
   func onlyLinesWithoutAPrefixArePlain(line: String, isPlain: Bool) {
-    #expect(is_plain_line(Array(line.utf8), line_range(start: 0, end: UInt32(line.utf8.count))) == isPlain)
+    let bytes = Array(line.utf8)
+    let answer = PlainLines.isPlain(bytes.span)
+    #expect(answer == isPlain)
   }
 
   @Test func compressedByContentAndNotByName() throws {

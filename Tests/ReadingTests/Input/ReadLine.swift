@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 @testable import Reading
 

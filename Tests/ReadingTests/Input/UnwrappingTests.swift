@@ -1,4 +1,3 @@
-import CByteScan
 import Foundation
 import Model
 @testable import Reading

@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 public import Configuration
 public import Reading
@@ -43,8 +42,7 @@ extension LineReader {
       let end = batch.lines.map(\.range.upperBound).max() ?? 0
       batches.append(
         LineBatch(
-          bytes: batch.bytes.withUnsafeBytes { Array(UnsafeRawBufferPointer(rebasing: $0.prefix(end + 1))) }
-            + repeatElement(0, count: Int(TEXT_PADDING)),
+          bytes: batch.bytes.withUnsafeBytes { Array(UnsafeRawBufferPointer(rebasing: $0.prefix(end + 1))) },
           lines: batch.lines,
           programs: batch.programs,
           firstArrival: batch.firstArrival

@@ -1,4 +1,3 @@
-import CByteScan
 import Diagnosis
 import Model
 import Reading

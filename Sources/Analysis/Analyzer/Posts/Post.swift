@@ -1,6 +1,5 @@
 import Clocks
 import Algorithms
-import CByteScan
 import Configuration
 import Model
 import Reading
@@ -94,7 +93,7 @@ struct Post {
         {
           record.start += UInt32(loose.offset)
           record.length -= UInt32(loose.offset)
-          record.outer = line_time(loose.time)
+          record.outer = LineTime(loose.time)
           record.program = Int32(loose.program.flatMap(programs.lastIndex) ?? -1)
         }
         batches[batch].lines[index] = record

@@ -1,4 +1,3 @@
-public import CByteScan
 import Vocabulary
 
 /// The parser files as the binary embeds them: without YAML, examples and most of the documentation.
@@ -8,15 +7,15 @@ extension ParserCatalogue {
       [traits.map(\.texts), [["\(troubles.count)"]]] + troubles.map(\.rule.row)
     let rows = general + components.flatMap { [$0.row] + $0.heads.map(\.row) + $0.messages.map(\.row) }
     let text = Separator.row.joining(rows.map { Separator.list.joining($0.map(Separator.text.joining)) })
-    // Unpacking assigns the indices of the heads' functions.
+    // The tables must fit the definitions as they are read back.
     let unpacked = Self(definitions: text, tables: [])
     return (text, TableWriter.tables(of: unpacked.components.map(\.unpacked), troubles: troubles.map(\.rule)).words)
   }
 
-  /// The compact form is trusted to be well-formed; without `functions`, layouts are interpreted.
-  public init(definitions: String, tables: [UInt64], functions: [head_function?] = []) {
-    (self.tables, self.functions) = (ParserTables(words: tables), functions)
-    var (rows, headCount) = (Separator.row.splitting(0..<definitions.utf8.count, of: definitions)[...], 0)
+  /// The compact form is trusted to be well-formed.
+  public init(definitions: String, tables: [UInt64]) {
+    self.tables = ParserTables(words: tables)
+    var rows = Separator.row.splitting(0..<definitions.utf8.count, of: definitions)[...]
     traits = rows.popFirst().map(definitions.row)?.compactMap(TraitDefinition.init) ?? []
     let ruleCount = rows.popFirst().flatMap { Int(definitions.row($0)[0][0]) } ?? 0
     let rules = Array(rows.prefix(ruleCount))
@@ -29,14 +28,11 @@ extension ParserCatalogue {
       let heads = Array(rows.prefix(Int(row[0][4]) ?? 0))
       let messages = Array(rows.dropFirst(heads.count).prefix(Int(row[0][5]) ?? 0))
       rows.removeFirst(heads.count + messages.count)
-      component.heads = DefinitionList(endIndex: heads.count) { [headCount] index in
-        HeadDefinition(definitions.row(heads[index]), function: headCount + index)
-      }
+      component.heads = DefinitionList(endIndex: heads.count) { HeadDefinition(definitions.row(heads[$0])) }
       component.messages = DefinitionList(endIndex: messages.count) { [name = component.component.name] index in
         MessageDefinition(definitions.row(messages[index]), component: name)
       }
       component.messageName = { definitions.text(Separator.text.splitting(messages[$0], of: definitions)[0]) }
-      headCount += heads.count
       components.append(component)
     }
   }
@@ -74,9 +70,9 @@ extension HeadDefinition {
     return [texts, set.texts, record.names, record.parts.map(\.rawValue), record.requires, record.inside]
   }
 
-  fileprivate init(_ row: [[String]], function: Int) {
+  fileprivate init(_ row: [[String]]) {
     let texts = row[0]
-    self.init(location: .bundled, id: texts[0], set: .init(row[1]), isNamedOnly: !texts[1].isEmpty, function: function)
+    self.init(location: .bundled, id: texts[0], set: .init(row[1]), isNamedOnly: !texts[1].isEmpty)
     (layout, namedBy) = (texts[2].isEmpty ? nil : texts[2], Array(texts[4...]))
     guard row.count > 2 else { return }
     let parts = row[3].compactMap(RecordShape.Part.init)

@@ -1,5 +1,3 @@
-import CByteScan
-
 extension ParserCatalogue {
   /// Finds the literal prefixes of the newest messages.
   ///
@@ -9,7 +7,7 @@ extension ParserCatalogue {
     var lists = components.map { Array($0.messages) }
     var patterns = PatternSet()
     for group in components.messageGroups {
-      var withoutPrefix: [(slot: table_message, pattern: Int)] = []
+      var withoutPrefix: [(slot: TableMessage, pattern: Int)] = []
       for place in group {
         var message = lists[place.component][place.index]
         let slot = TableWriter.slot(of: message, at: place, components[place.component])

@@ -1,4 +1,3 @@
-public import CByteScan
 public import Vocabulary
 
 /// All components with their heads and messages, in the order in which they are tried.
@@ -8,9 +7,8 @@ public struct ParserCatalogue: Sendable {
   public internal(set) var traits: [TraitDefinition] = []
   /// The more specific ones first.
   public internal(set) var troubles = DefinitionList([TroubleDefinition]())
-  /// The components in the form that C code reads.
+  /// The components in the form that the line loop reads.
   public internal(set) var tables: ParserTables
-  public internal(set) var functions: [head_function?] = []
 
   public init() { tables = TableWriter.tables(of: [], troubles: []) }
 

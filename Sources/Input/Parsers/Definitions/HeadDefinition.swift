@@ -17,8 +17,6 @@ public struct HeadDefinition: Sendable {
   public var example: String?
   /// 0 for bundled files, less for those loaded on top of them.
   var rank = 0
-  /// The index of its compiled function.
-  var function: Int?
 
   /// Empty for a record.
   var steps: [LayoutStep] { record == nil ? LayoutReader.steps(of: layout ?? "") : [] }

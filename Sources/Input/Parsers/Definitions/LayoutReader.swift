@@ -1,20 +1,19 @@
-import CByteScan
 public import Vocabulary
 
-/// Parses a layout into the steps of `head_match`.
+/// Parses a layout into the steps of `HeadMatcher`.
 struct LayoutReader {
   private(set) var steps: [LayoutStep] = []
 
   private static let maximumSkips = 3
-  private static let parts = [
-    "epoch": LAYOUT_EPOCH, "zone": LAYOUT_ZONE, "level": LAYOUT_LEVEL, "pid": LAYOUT_PID, "skip": LAYOUT_SKIP,
-    "message": LAYOUT_MESSAGE,
+  private static let parts: [String: LayoutStep.Kind] = [
+    "epoch": .epoch, "zone": .zone, "level": .level, "pid": .pid, "skip": .skip,
+    "message": .message,
   ]
   /// A longer part comes before its own prefixes.
-  private static let timeParts: [(text: String, kind: layout_kind)] = [
-    ("YYYY", LAYOUT_YEAR), ("Mon", LAYOUT_MONTH_NAME), ("MM", LAYOUT_MONTH), ("DD", LAYOUT_DAY),
-    ("D", LAYOUT_LOOSE_DAY), ("hh:mm:ss", LAYOUT_CLOCK), ("hh", LAYOUT_HOUR), ("mm", LAYOUT_MINUTE),
-    ("ss", LAYOUT_SECOND), ("S", LAYOUT_FRACTION),
+  private static let timeParts: [(text: String, kind: LayoutStep.Kind)] = [
+    ("YYYY", .year), ("Mon", .monthName), ("MM", .month), ("DD", .day),
+    ("D", .looseDay), ("hh:mm:ss", .clock), ("hh", .hour), ("mm", .minute),
+    ("ss", .second), ("S", .fraction),
   ]
 
   /// Empty for a faulty layout.
@@ -22,14 +21,14 @@ struct LayoutReader {
 
   init(line text: String) throws(Mistake) {
     try self.init(text)
-    guard steps.last?.is(LAYOUT_MESSAGE) == true else {
+    guard steps.last?.is(.message) == true else {
       throw Mistake(reason: "the layout does not end in {message}")
     }
   }
 
   init(time text: String) throws(Mistake) {
     try self.init(text)
-    guard !steps.isEmpty, !steps.contains(where: { $0.is(LAYOUT_LEVEL, LAYOUT_PID) || $0.takesAnything }) else {
+    guard !steps.isEmpty, !steps.contains(where: { $0.is(.level, .pid) || $0.takesAnything }) else {
       throw Mistake(reason: "a time value has only {time …}, {epoch}, {zone} and literal text")
     }
   }
@@ -62,34 +61,34 @@ struct LayoutReader {
     } else if text.hasPrefix("time ") {
       try add(time: name.dropFirst(5))
     } else if let field = Field(rawValue: text) {
-      steps.append(LayoutStep(LAYOUT_FIELD, field.number))
+      steps.append(LayoutStep(.field, field.number))
     } else {
       throw Mistake(reason: "{\(text)} is neither a part of a layout nor a field")
     }
   }
 
   private mutating func add(literal: ArraySlice<UInt8>) {
-    steps.append(LayoutStep(LAYOUT_LITERAL, literal.count, text: Array(literal).word(from: 0)))
+    steps.append(LayoutStep(.literal, literal.count, text: Array(literal).word(from: 0)))
   }
 
   /// `{skip}` needs a step of its own to find its end.
   private mutating func addBlanks() {
-    if let last = steps.last, !last.takes_blanks, !last.is(LAYOUT_SKIP) {
-      steps[steps.count - 1].takes_blanks = true
+    if let last = steps.last, !last.takesBlanks, !last.is(.skip) {
+      steps[steps.count - 1].takesBlanks = true
     } else {
-      steps.append(LayoutStep(LAYOUT_BLANKS))
+      steps.append(LayoutStep(.blanks))
     }
   }
 
   /// Refuses ambiguous sequences.
   private func check() throws(Mistake) {
     for (step, next) in zip(steps, steps.dropFirst()) {
-      if step.is(LAYOUT_MESSAGE) { throw Mistake(reason: "{message} must come last") }
-      if step.takesAnything, !step.takes_blanks, next.takesAnything {
+      if step.is(.message) { throw Mistake(reason: "{message} must come last") }
+      if step.takesAnything, !step.takesBlanks, next.takesAnything {
         throw Mistake(reason: "literal text must stand between {skip}, a field and what follows")
       }
     }
-    guard steps.count(where: { $0.is(LAYOUT_SKIP) }) <= Self.maximumSkips else {
+    guard steps.count(where: { $0.is(.skip) }) <= Self.maximumSkips else {
       throw Mistake(reason: "a layout has at most \(Self.maximumSkips) {skip}")
     }
   }
@@ -98,7 +97,7 @@ struct LayoutReader {
     let start = steps.count
     var rest = text
     if let separators = Self.commonSeparators(text) {
-      steps.append(LayoutStep(LAYOUT_DATE_TIME, separators.date, text: UInt64(separators.time)))
+      steps.append(LayoutStep(.dateTime, separators.date, text: UInt64(separators.time)))
       rest = rest.dropFirst(19)
     }
     while let first = rest.first {
@@ -109,10 +108,10 @@ struct LayoutReader {
       } else if steps.count > start, first == UInt8(ascii: "["), let mark = behind.first, ".,".utf8.contains(mark),
         behind.dropFirst().starts(with: "S]".utf8)
       {
-        (steps[steps.count - 1].fraction_mark, steps[steps.count - 1].is_fraction_optional) = (mark, true)
+        (steps[steps.count - 1].fractionMark, steps[steps.count - 1].isFractionOptional) = (mark, true)
         rest = rest.dropFirst(4)
       } else if steps.count > start, first != .blank, behind.first == UInt8(ascii: "S") {
-        steps[steps.count - 1].fraction_mark = first
+        steps[steps.count - 1].fractionMark = first
         rest = rest.dropFirst(2)
       } else {
         if first == .blank { addBlanks() } else { add(literal: rest.prefix(1)) }
@@ -132,15 +131,15 @@ struct LayoutReader {
   }
 
   private func check(time steps: ArraySlice<LayoutStep>) throws(Mistake) {
-    func has(_ kinds: layout_kind...) -> Bool {
-      steps.contains { step in step.is(LAYOUT_DATE_TIME) || kinds.contains { step.is($0) } }
+    func has(_ kinds: LayoutStep.Kind...) -> Bool {
+      steps.contains { step in step.is(.dateTime) || kinds.contains { step.is($0) } }
     }
-    guard has(LAYOUT_HOUR, LAYOUT_CLOCK), has(LAYOUT_MINUTE, LAYOUT_CLOCK), has(LAYOUT_SECOND, LAYOUT_CLOCK) else {
+    guard has(.hour, .clock), has(.minute, .clock), has(.second, .clock) else {
       throw Mistake(reason: "a time has at least hh, mm and ss")
     }
-    let hasMonth = has(LAYOUT_MONTH, LAYOUT_MONTH_NAME)
-    guard hasMonth || !has(LAYOUT_YEAR) else { throw Mistake(reason: "a time with a year needs a month") }
-    guard !hasMonth || has(LAYOUT_DAY, LAYOUT_LOOSE_DAY) else {
+    let hasMonth = has(.month, .monthName)
+    guard hasMonth || !has(.year) else { throw Mistake(reason: "a time with a year needs a month") }
+    guard !hasMonth || has(.day, .looseDay) else {
       throw Mistake(reason: "a time with a month needs a day")
     }
   }

@@ -8,7 +8,7 @@ public struct TraitDefinition: Sendable {
   /// Nil for the whole line.
   public var field: Field?
   /// PCRE2; its first capture is the trait's value.
-  var pattern: String
+  public var pattern: String
   /// The pattern is tried only on a text with one of these; empty if it is tried on any.
   public var contains: [String] = []
   public var examples: [String] = []
@@ -16,7 +16,4 @@ public struct TraitDefinition: Sendable {
 
   /// In bytes.
   public static let shortestLiteral: Int = 3
-
-  /// For a `PatternSet`, whose patterns are anchored.
-  public var anchoredPattern: String { "(?s:.*?)(?:\(pattern))" }
 }

@@ -37,9 +37,7 @@ extension YAMLReader {
     let newHeads = entries(root, "heads").compactMap { head($0) }
     // An edited copy of a bundled file repeats its heads, which would exceed the limit.
     let identity = { (head: HeadDefinition) in (head.id, head.layout, head.record, head.isNamedOnly) }
-    var heads = content.heads.filter { old in !newHeads.contains { identity($0) == identity(old) } }
-    // Compiled heads know only the bundled level words.
-    for index in heads.indices where !newLevels.isEmpty { heads[index].function = nil }
+    let heads = content.heads.filter { old in !newHeads.contains { identity($0) == identity(old) } }
     content.heads = DefinitionList((heads + newHeads).sorted { $0.rank < $1.rank })
     let newMessages = entries(root, "messages").compactMap { message($0, of: content.component.name) }
     content.messages = DefinitionList((content.messages + newMessages).sorted { $0.rank < $1.rank })

@@ -2,7 +2,7 @@ import CPCRE2
 
 /// PCRE2 patterns that share their match data, each compiled on first use.
 ///
-/// They match bytes, so lines need no valid encoding. They are anchored, have only named captures, and may use a name
+/// They match bytes, so lines need no valid encoding. They have only named captures, and may use a name
 /// twice (https://www.pcre.org/current/doc/html/pcre2api.html).
 public struct PatternSet: ~Copyable {
   private(set) var sources: [String] = []
@@ -13,15 +13,16 @@ public struct PatternSet: ~Copyable {
   private let matchData: OpaquePointer?
   private let stack: OpaquePointer?
   private let isNative: Bool
+  private let isAnchored: Bool
 
   private static let maximumCaptures = 32
   private static let options =
-    PCRE2_ANCHORED | UInt32(PCRE2_NO_AUTO_CAPTURE) | UInt32(PCRE2_DUPNAMES) | UInt32(PCRE2_NEVER_UTF)
+    UInt32(PCRE2_NO_AUTO_CAPTURE) | UInt32(PCRE2_DUPNAMES) | UInt32(PCRE2_NEVER_UTF)
     | UInt32(PCRE2_NEVER_UCP) | UInt32(PCRE2_NEVER_BACKSLASH_C)
 
-  /// `isNative` enables PCRE2's JIT compiler.
-  public init(isNative: Bool = true) {
-    self.isNative = isNative
+  /// `isNative` enables PCRE2's JIT compiler. Without `isAnchored`, a pattern may match anywhere in a text.
+  public init(isNative: Bool = true, isAnchored: Bool = true) {
+    (self.isNative, self.isAnchored) = (isNative, isAnchored)
     compileContext = pcre2_compile_context_create_8(nil)
     matchContext = pcre2_match_context_create_8(nil)
     matchData = pcre2_match_data_create_8(UInt32(Self.maximumCaptures + 1), nil)
@@ -109,9 +110,9 @@ public struct PatternSet: ~Copyable {
     if let code = codes[index] { return code }
     var status: Int32 = 0
     var offset = 0
-    let context = compileContext
+    let (context, options) = (compileContext, Self.options | (isAnchored ? PCRE2_ANCHORED : 0))
     let code = sources[index].withUTF8 { text in
-      pcre2_compile_8(text.baseAddress, text.count, Self.options, &status, &offset, context)
+      pcre2_compile_8(text.baseAddress, text.count, options, &status, &offset, context)
     }
     guard let code else { throw Mistake(reason: Self.message(for: status), offset: offset) }
     var groups: UInt32 = 0

@@ -1,4 +1,3 @@
-import CByteScan
 import Vocabulary
 
 extension TableWriter {
@@ -12,28 +11,25 @@ extension TableWriter {
     "{time YYYY-MM-DDThh:mm:ss[.S]}", "{time YYYY-MM-DDThh:mm:ss[,S]}", "{epoch}",
   ]
 
-  mutating func addHeads(of components: [CatalogueComponent], to lists: inout parser_tables) {
+  mutating func addHeads(of components: [CatalogueComponent], to lists: inout TableDirectory) {
     let heads = Self.inOrder(components)
-    let standardTimes = add(Self.standardTimes.map { add(LayoutReader.steps(of: $0)) })
+    let standardTimes = add(Self.standardTimes.map { add(LayoutReader.steps(of: $0).withSequels) })
     let entries = heads.enumerated().map { number, placed in
       let fitsAnything =
-        !placed.steps.isEmpty && !placed.steps.contains { $0.isTime || $0.is(LAYOUT_EPOCH, LAYOUT_LEVEL) }
+        !placed.steps.isEmpty && !placed.steps.contains { $0.isTime || $0.is(.epoch, .level) }
       let time = placed.head.record == nil ? nil : placed.head.layout.map(LayoutReader.steps)
       let (record, specific) = (placed.head.record, Self.moreSpecific(than: placed, among: heads[..<number]))
-      return table_head(
-        steps: add(placed.steps),
-        times: time.map { add([add($0)]) } ?? standardTimes,
-        places: add(record.map { places(of: $0, components[placed.component].levels) } ?? []),
-        inside: add((record?.inside ?? []).map { add(Array($0.utf8)) }),
-        is_table: record?.isTable == true ? 1 : 0,
-        needs_time: record?.isTable == true || time != nil ? 1 : 0,
-        decides_message: specific.allSatisfy { Self.endAlike(placed.steps, heads[Int($0.head)].steps) } ? 1 : 0,
-        more_specific: add(specific),
-        component: Int32(placed.component),
-        index: Int32(placed.index),
-        function: Int32(placed.head.function ?? -1),
-        use: !placed.head.isNamedOnly ? HEAD_ALWAYS : fitsAnything ? HEAD_LAST_RESORT : HEAD_IF_NAMED
-      )
+      var head = TableHead()
+      head.steps = add(placed.steps.withSequels)
+      head.times = time.map { add([add($0.withSequels)]) } ?? standardTimes
+      head.places = add(record.map { places(of: $0, components[placed.component].levels) } ?? [])
+      head.inside = add((record?.inside ?? []).map { add(Array($0.utf8)) })
+      (head.isTable, head.needsTime) = (record?.isTable == true, record?.isTable == true || time != nil)
+      head.decidesMessage = specific.allSatisfy { Self.endAlike(placed.steps, heads[Int($0.head)].steps) }
+      head.moreSpecific = add(specific)
+      (head.component, head.index) = (Int32(placed.component), Int32(placed.index))
+      head.use = !placed.head.isNamedOnly ? .always : fitsAnything ? .lastResort : .ifNamed
+      return head
     }
     lists.heads = add(entries)
     let beginnings = heads.map { Self.mayBegin($0, components[$0.component].levels) }
@@ -42,23 +38,22 @@ extension TableWriter {
     lists.candidates = add(candidates)
   }
 
-  private mutating func places(of shape: RecordShape, _ levels: [LevelWord]) -> [table_place] {
-    let parts: [RecordShape.Part: record_part] = [
-      .time: PART_TIME, .level: PART_LEVEL, .message: PART_MESSAGE, .pid: PART_PID, .also: PART_ALSO,
-      .field: PART_FIELD,
+  private mutating func places(of shape: RecordShape, _ levels: [LevelWord]) -> [TablePlace] {
+    let parts: [RecordShape.Part: TablePlace.Part] = [
+      .time: .time, .level: .level, .message: .message, .pid: .pid, .also: .also, .field: .field,
     ]
-    let named = shape.names.enumerated().compactMap { column, name -> table_place? in
+    let named = shape.names.enumerated().compactMap { column, name -> TablePlace? in
       guard let part = parts[shape.parts[column]] else { return nil }
       let number =
-        part == PART_ALSO ? levels.firstIndex { $0.word == name.uppercased() } : Field(rawValue: name)?.number
-      return table_place(key: add(Array(name.utf8)), column: Int32(column), part: part, number: Int32(number ?? -1))
+        part == .also ? levels.firstIndex { $0.word == name.uppercased() } : Field(rawValue: name)?.number
+      return TablePlace(key: add(Array(name.utf8)), column: column, part: part, number: number ?? -1)
     }
     return named
       + (shape.isTable ? [] : shape.requires).map { name in
-        table_place(
+        TablePlace(
           key: add(Array(name.trimmingPrefix("!").utf8)),
           column: -1,
-          part: name.hasPrefix("!") ? PART_FORBIDDEN : PART_REQUIRED,
+          part: name.hasPrefix("!") ? .forbidden : .required,
           number: -1
         )
       }
@@ -66,8 +61,8 @@ extension TableWriter {
 
   /// Whether two layouts are the same from their level on.
   private static func endAlike(_ one: [LayoutStep], _ other: [LayoutStep]) -> Bool {
-    let (own, others) = (one.drop { !$0.is(LAYOUT_LEVEL) }, other.drop { !$0.is(LAYOUT_LEVEL) })
-    return !own.isEmpty && own.elementsEqual(others) { $0.isAlike($1) && $0.takes_blanks == $1.takes_blanks }
+    let (own, others) = (one.drop { !$0.is(.level) }, other.drop { !$0.is(.level) })
+    return !own.isEmpty && own.elementsEqual(others) { $0.isAlike($1) && $0.takesBlanks == $1.takesBlanks }
   }
 
   /// The order in which heads are tried.
@@ -80,7 +75,7 @@ extension TableWriter {
       var waits = false
       for (index, head) in content.heads.enumerated() {
         let steps = head.steps
-        waits = waits || !steps.isEmpty && !steps.contains { $0.is(LAYOUT_LEVEL) }
+        waits = waits || !steps.isEmpty && !steps.contains { $0.is(.level) }
         ranked.append((2 * head.rank + (waits && !steps.isEmpty ? 1 : 0), (component, index, head, steps)))
       }
     }
@@ -94,28 +89,27 @@ extension TableWriter {
     }
     let first = placed.steps[0]
     if let byte = first.bytes.first { return { $0 == byte } }
-    if first.is(LAYOUT_LEVEL) { return levels.compactMap(\.word.utf8.first).contains }
-    if first.is(LAYOUT_MONTH_NAME) { return { $0.isLetterByte } }
-    if first.is(LAYOUT_LOOSE_DAY) { return { $0.isDigit || $0.isBlank } }
-    return first.isTime || first.is(LAYOUT_EPOCH, LAYOUT_PID) ? { $0.isDigit } : { _ in true }
+    if first.is(.level) { return levels.compactMap(\.word.utf8.first).contains }
+    if first.is(.monthName) { return { $0.isLetterByte } }
+    if first.is(.looseDay) { return { $0.isDigit || $0.isBlank } }
+    return first.isTime || first.is(.epoch, .pid) ? { $0.isDigit } : { _ in true }
   }
 
-  private static func moreSpecific(than own: PlacedHead, among earlier: ArraySlice<PlacedHead>) -> [table_specific_head]
-  {
+  private static func moreSpecific(than own: PlacedHead, among earlier: ArraySlice<PlacedHead>) -> [SpecificHead] {
     earlier.enumerated().compactMap { number, specific in
       guard !specific.head.isNamedOnly,
         let index = Array(zip(specific.steps, own.steps)).firstIndex(where: {
-          !$0.isAlike($1) || $0.takes_blanks != $1.takes_blanks
+          !$0.isAlike($1) || $0.takesBlanks != $1.takesBlanks
         })
       else { return nil }
       let (other, step) = (specific.steps[index], own.steps[index])
       // Blanks that only the other head has are part of this one's next step.
-      let goesOn = other.takes_blanks && other.isAlike(step) && index + 1 < own.steps.count
+      let goesOn = other.takesBlanks && other.isAlike(step) && index + 1 < own.steps.count
       guard step.takesAnything || goesOn && own.steps[index + 1].takesAnything else { return nil }
-      let isLiteral = step.is(LAYOUT_MESSAGE) && other.is(LAYOUT_LITERAL)
+      let isLiteral = step.is(.message) && other.is(.literal)
       // Another program's head is more specific only by the first words of its messages.
       guard isLiteral || specific.component == own.component else { return nil }
-      return table_specific_head(head: Int32(number), length: isLiteral ? other.number : 0, text: other.text)
+      return SpecificHead(head: number, length: isLiteral ? other.number : 0, text: other.text)
     }
   }
 }

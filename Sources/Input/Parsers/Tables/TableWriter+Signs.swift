@@ -1,11 +1,9 @@
-import CByteScan
 import Vocabulary
 
 extension TableWriter {
-  /// See `trouble_signs.h`.
-  mutating func addSigns(of rules: [TroubleRule], _ components: [CatalogueComponent], to lists: inout parser_tables) {
-    var (signs, unindexed): ([table_sign], [Int32]) = ([], [])
-    var keys: [(bucket: Int, key: sign_key)] = []
+  mutating func addSigns(of rules: [TroubleRule], _ components: [CatalogueComponent], to lists: inout TableDirectory) {
+    var (signs, unindexed): ([TableSign], [Int32]) = ([], [])
+    var keys: [(bucket: Int, key: SignKey)] = []
     var ofEvents = [[Int32]](repeating: [], count: EventKind.count)
     for (number, rule) in rules.enumerated() {
       for kind in rule.events { ofEvents[kind.number].append(Int32(number)) }
@@ -19,49 +17,45 @@ extension TableWriter {
           if own.isEmpty { unindexed.append(Int32(signs.count)) }
           keys += own
           let texts = fragments.map { add($0) }
-          signs.append(
-            table_sign(
-              scope: scope,
-              fragments: add(texts),
-              longest: texts[fragments.firstIndex(of: longest) ?? 0],
-              rule: Int32(number),
-              position: Int16(clamping: position),
-              is_anchored: isAnchored ? 1 : 0
-            )
+          var sign = TableSign()
+          (sign.fragments, sign.longest) = (add(texts), texts[fragments.firstIndex(of: longest) ?? 0])
+          (sign.scope, sign.rule, sign.position, sign.isAnchored) = (
+            scope, Int32(number), Int16(clamping: position), isAnchored
           )
-          if rule.isUsers { lists.has_users_signs = 1 }
+          signs.append(sign)
+          if rule.isUsers { lists.hasUsersSigns = true }
         }
       }
     }
-    var starts = [Int32](repeating: 0, count: keys.isEmpty ? 0 : Int(SIGN_BUCKETS) + 1)
+    var starts = [Int32](repeating: 0, count: keys.isEmpty ? 0 : SignKey.buckets + 1)
     for (bucket, _) in keys { starts[bucket + 1] += 1 }
     for index in starts.indices.dropFirst() { starts[index] += starts[index - 1] }
     lists.signs = add(signs)
-    lists.sign_keys = add(keys.sorted { $0.bucket < $1.bucket }.map(\.key))
-    lists.sign_starts = add(starts)
-    lists.unindexed_signs = add(unindexed)
+    lists.signKeys = add(keys.sorted { $0.bucket < $1.bucket }.map(\.key))
+    lists.signStarts = add(starts)
+    lists.unindexedSigns = add(unindexed)
     let eventRules = ofEvents.map { add($0) }
-    lists.event_rules = add(eventRules)
+    lists.eventRules = add(eventRules)
   }
 
   /// From the middle of the text, as many begin alike; none if it is too short.
-  private static func keys(of text: [UInt8], sign: Int) -> [(bucket: Int, key: sign_key)] {
-    let spare = text.count - Int(SIGN_KEY_LENGTH + SIGN_STEP - 1)
+  private static func keys(of text: [UInt8], sign: Int) -> [(bucket: Int, key: SignKey)] {
+    let spare = text.count - (SignKey.length + SignKey.step - 1)
     guard spare >= 0, let sign = UInt16(exactly: sign) else { return [] }
     let first = min(spare * 2 / 3, 1000)
-    return (first..<first + Int(SIGN_STEP)).map {
+    return (first..<first + SignKey.step).map {
       (
-        Int(sign_bucket(text.word(from: $0))),
-        sign_key(sign: sign, shift: UInt16($0), beginning: UInt32(truncatingIfNeeded: text.word(from: 0)))
+        LiteralIndex.bucket(of: text.word(from: $0), among: SignKey.buckets),
+        SignKey(sign: sign, shift: UInt16($0), beginning: UInt32(truncatingIfNeeded: text.word(from: 0)))
       )
     }
   }
 
   private static func scope(of rule: TroubleRule, _ components: [CatalogueComponent]) -> UInt64 {
-    if rule.isReason { return rule.severity == .critical ? SCOPE_GRAVE_REASONS : SCOPE_REASONS }
+    if rule.isReason { return rule.severity == .critical ? SignScope.graveReasons : SignScope.reasons }
     let named = components.indices.filter { rule.programs.contains(components[$0].component.name) }
-    let programs = rule.programs.isEmpty ? SCOPE_PROGRAMS : named.reduce(0) { $0 | program_scope(Int32($1)) }
-    return programs | (rule.isUsers ? SCOPE_USERS : 0)
+    let programs = rule.programs.isEmpty ? SignScope.programs : named.reduce(0) { $0 | SignScope.program(Int32($1)) }
+    return programs | (rule.isUsers ? SignScope.users : 0)
   }
 }
 
@@ -109,13 +103,13 @@ extension CatalogueComponent {
 extension String {
   /// As `split`, which is too slow for all signs at each start.
   func parts(between separator: String) -> [String] {
-    withCString { text in
-      var (rest, parts) = (text, [String]())
-      while let next = strstr(rest, separator).map({ UnsafePointer($0) }) {
-        parts.append(String(decoding: UnsafeRawBufferPointer(start: rest, count: next - rest), as: UTF8.self))
-        rest = next + separator.utf8.count
-      }
-      return (parts + [String(cString: rest)]).filter { !$0.isEmpty }
+    let (bytes, mark) = (Array(utf8), Array(separator.utf8))
+    var (start, parts) = (0, [String]())
+    while start < bytes.count {
+      let end = bytes.span.firstIndex(of: mark.span, from: start) ?? bytes.count
+      if end > start { parts.append(String(decoding: bytes[start..<end], as: UTF8.self)) }
+      start = end + mark.count
     }
+    return parts
   }
 }

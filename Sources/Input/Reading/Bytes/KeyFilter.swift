@@ -1,7 +1,8 @@
 /// Rules out most keys of a search with one bit each, so that its table is seldom read and its branch is predictable.
 struct KeyFilter {
-  private(set) var words: [UInt64] = Array(repeating: 0, count: 1 << (bits - 6))
+  private(set) var words: [UInt64] = Array(repeating: 0, count: wordCount)
 
+  static var wordCount: Int { 1 << (bits - 6) }
   private static var bits: Int { 19 }
 
   mutating func insert(_ key: UInt64) { words[Self.place(of: key) >> 6] |= 1 &<< UInt64(Self.place(of: key)) }

@@ -53,34 +53,50 @@ struct LiteralSearch {
 
   /// The groups of which the text has a literal.
   func groups(in text: Span<UInt8>) -> Groups {
-    let (folded, keys) = (folding.span, filter.words.span)
     var found: Groups = 0
-    var key: UInt32 = 0x2020_2020
-    for position in text.indices {
-      key = key << 8 | UInt32(folded[Int(text[position])])
-      if KeyFilter.mayContain(UInt64(key), in: keys) { found |= groups(withKey: key, endingAt: position, in: text) }
+    var (key, position): (UInt32, Int) = (0x2020_2020, 0)
+    while case let end = nextKey(&key, in: text, from: position), end < text.count {
+      found |= groups(withKey: key, endingAt: end, in: text)
+      position = end + 1
     }
     key = key << 8 | UInt32(UInt8.blank)
-    guard KeyFilter.mayContain(UInt64(key), in: keys) else { return found }
+    guard KeyFilter.mayContain(UInt64(key), in: filter.words.span) else { return found }
     return found | groups(withKey: key, endingAt: text.count, in: text)
   }
 
+  /// Where the next four bytes end that may be a key; a function of its own, so that its loop stays in registers.
   @inline(never)
+  private func nextKey(_ last: inout UInt32, in text: Span<UInt8>, from start: Int) -> Int {
+    let (folded, keys) = (folding.span, filter.words.span)
+    // These spare the checks of bounds in the loop.
+    precondition(start >= 0 && folded.count == 256 && keys.count == KeyFilter.wordCount)
+    var (key, position) = (last, start)
+    while position < text.count {
+      key = key << 8 | UInt32(folded[Int(text[position])])
+      if KeyFilter.mayContain(UInt64(key), in: keys) { break }
+      position += 1
+    }
+    last = key
+    return position
+  }
+
   private func groups(withKey key: UInt32, endingAt keyEnd: Int, in text: Span<UInt8>) -> Groups {
     var found: Groups = 0
     let bucket: Int = Self.bucket(of: key)
-    for index in starts[bucket]..<starts[bucket + 1] {
+    let literals: Span<Literal> = literals.span
+    for index in starts[bucket]..<starts[bucket + 1]
+    where literals[index].key == key || literals[index].key == key & 0xFF_FFFF {
       let literal: Literal = literals[index]
-      guard literal.key == key || literal.key == key & 0xFF_FFFF else { continue }
       if has(literal, at: keyEnd - literal.keyEnd, in: text) { found |= literal.group }
     }
     return found
   }
 
   private func has(_ literal: Literal, at start: Int, in text: Span<UInt8>) -> Bool {
-    for offset in 0..<literal.range.count {
-      let wanted: UInt8 = bytes[literal.range.lowerBound + offset]
-      let byte: UInt8 = text.indices.contains(start + offset) ? text[start + offset] : .blank
+    let (all, folding) = (bytes.span, folding.span)
+    let own: Span<UInt8> = all.extracting(literal.range)
+    for offset in own.indices {
+      let (wanted, byte) = (own[offset], text[orZero: start &+ offset])
       guard wanted == (wanted == .blank ? folding[Int(byte)] : Self.lowercased(byte)) else { return false }
     }
     return true

@@ -1,23 +1,10 @@
-import CByteScan
-
 extension Span<UInt8> {
   func has(_ text: StaticString, at position: Int, end: Int) -> Bool {
     hasShape(text, at: position, end: end) { $0 == $1 }
   }
 
   /// False for an empty part; the standard library's search takes a hundred times as long.
-  package func holds(_ part: [UInt8]) -> Bool {
-    guard part.count > 0 else { return false }
-    let end = count - part.count + 1
-    var start = firstIndex(of: part[0], from: 0, to: end)
-    while start < end {
-      var length = 1
-      while length < part.count, self[start + length] == part[length] { length += 1 }
-      if length == part.count { return true }
-      start = firstIndex(of: part[0], from: start + 1, to: end)
-    }
-    return false
-  }
+  package func holds(_ part: [UInt8]) -> Bool { firstIndex(of: part.span, from: 0) != nil }
 
   func range(_ range: Range<Int>, beginsWith texts: StaticString...) -> Bool {
     texts.contains { has($0, at: range.lowerBound, end: range.upperBound) }
@@ -42,29 +29,12 @@ extension Span<UInt8> {
     range.count == text.utf8CodeUnitCount && has(text, at: range.lowerBound, end: range.upperBound)
   }
 
-  /// Negative if the first text sorts before the other, 0 if they are equal.
-  func compare(_ one: Range<Int>, _ other: Range<Int>) -> Int {
-    precondition(min(one.lowerBound, other.lowerBound) >= 0 && max(one.upperBound, other.upperBound) <= count)
-    let order = withUnsafeBufferPointer { bytes in
-      bytes.baseAddress.map { memcmp($0 + one.lowerBound, $0 + other.lowerBound, min(one.count, other.count)) } ?? 0
-    }
-    return order != 0 ? Int(order) : one.count - other.count
-  }
-
-  func firstIndex(of first: UInt8, or other: UInt8? = nil, from start: Int, to end: Int) -> Int {
-    guard start < end, end <= count else { return end }
-    return withUnsafeBufferPointer { bytes in
-      guard let base = bytes.baseAddress else { return end }
-      return start + byte_find(base + start, end - start, first, other ?? first)
-    }
-  }
-
   /// Visits the positions of one or two rare bytes.
   func forEach(of first: UInt8, or other: UInt8? = nil, in range: Range<Int>, _ visit: (Int) -> Void) {
-    var position = firstIndex(of: first, or: other, from: range.lowerBound, to: range.upperBound)
+    var position = firstIndex(of: first, or: other ?? first, from: range.lowerBound, to: range.upperBound)
     while position < range.upperBound {
       visit(position)
-      position = firstIndex(of: first, or: other, from: position + 1, to: range.upperBound)
+      position = firstIndex(of: first, or: other ?? first, from: position + 1, to: range.upperBound)
     }
   }
 
@@ -74,10 +44,6 @@ extension Span<UInt8> {
 
   func text(_ range: Range<Int>) -> String {
     extracting(range).withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
-  }
-
-  func append(_ range: Range<Int>, to target: inout [UInt8]) {
-    extracting(range).withUnsafeBufferPointer { target.append(contentsOf: $0) }
   }
 
   /// FNV-1a, which compares names without making a `String`.

@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 
 /// A time with the details of its format, which identify the tool that printed it.
@@ -18,8 +17,8 @@ struct StampReader: Sendable {
 
   /// Whether `08/10/2025` is in October; dates with points always have the day first.
   var isDayFirst = false
-  private var minute = time_cache()
-  private var month: (name: UInt64, number: Int) = (0, 0)
+  private var times = TimeCache()
+  private var lastMonth: (name: UInt64, number: Int?) = (0, nil)
 
   /// `isJournal` allows a weekday in any language before the date, as `journalctl` prints it.
   mutating func read(_ bytes: Span<UInt8>, _ cursor: inout LineCursor, isJournal: Bool = false) -> PrintedTime? {
@@ -47,16 +46,13 @@ struct StampReader: Sendable {
   mutating func dateTime(_ bytes: Span<UInt8>, _ start: LineCursor) -> PrintedTime? {
     var cursor = start
     guard start.at + 19 <= start.end, start.peek(bytes, 4) == Self.dash else { return nil }
-    let isDate = bytes.withUnsafeBufferPointer { bytes in
-      bytes.baseAddress.map { time_cache_has(&minute, $0 + start.at) || time_cache_read(&minute, $0 + start.at) }
-    }
     cursor.at += 16
-    guard isDate == true, cursor.skip(.colon, bytes), let second = cursor.number(digits: 2, bytes), second <= 60 else {
-      return nil
-    }
+    guard let minute = times.minute(in: bytes, at: start.at), cursor.skip(.colon, bytes),
+      let second = cursor.number(digits: 2, bytes), second <= 60
+    else { return nil }
     let separator = start.peek(bytes, 10)
     let form: Unicode.Scalar = separator == .blank ? "L" : separator == UInt8(ascii: "_") ? "U" : "T"
-    let milliseconds = minute.milliseconds + Int64(second * 1000)
+    let milliseconds = minute + Int64(second * 1000)
     var time = PrintedTime(stamp: Stamp(milliseconds: milliseconds, resolution: 1000), form: form, end: cursor.at)
     time.takeFraction(bytes, start.end)
     return time
@@ -105,21 +101,21 @@ struct StampReader: Sendable {
   }
 
   /// `8/10/2025, 11:57:59.788 PM`, `10.08.25 23:57`, `2025/08/10 21:57:43`, `10/Aug/2025:21:57:43`.
-  private func numbered(_ bytes: Span<UInt8>, _ start: LineCursor) -> PrintedTime? {
+  private mutating func numbered(_ bytes: Span<UInt8>, _ start: LineCursor) -> PrintedTime? {
     var cursor = start
     guard let first = cursor.number(upTo: 4, bytes) else { return nil }
     let mark = cursor.peek(bytes)
     guard mark.isOne(of: "/.- "), cursor.skip(mark, bytes) else { return nil }
     let name = cursor.take(bytes) { $0.isLetter }
     // Looking a name up is slow, and `333 INFO:` is in most lines of Patroni.
-    let month = name.isEmpty || cursor.peek(bytes) != mark ? nil : MonthNames.month(bytes.text(name))
-    guard let second = month ?? cursor.number(upTo: 2, bytes), cursor.skip(mark, bytes),
+    let named = name.isEmpty || cursor.peek(bytes) != mark ? nil : month(named: name, bytes)
+    guard let second = named ?? cursor.number(upTo: 2, bytes), cursor.skip(mark, bytes),
       let last = cursor.number(upTo: 4, bytes)
     else { return nil }
     var date = CivilTime(year: last < 100 ? 2000 + last : last, month: first, day: second)
     if first > 31 {
       date = CivilTime(year: first, month: second, day: last)
-    } else if isDayFirst || month != nil || mark == UInt8(ascii: ".") {
+    } else if isDayFirst || named != nil || mark == UInt8(ascii: ".") {
       (date.month, date.day) = (second, first)
     }
     return PrintedTime(on: date, bytes, cursor)
@@ -145,16 +141,12 @@ struct StampReader: Sendable {
       cursor.skipBlanks(bytes)
     }
     guard let day = cursor.number(upTo: 2, bytes), (3...12).contains(word.count) else { return nil }
-    let name = bytes.hash(word)
-    if month.name != name {
-      guard let number = MonthNames.month(bytes.text(word)) else { return nil }
-      month = (name, number)
-    }
+    guard let month = month(named: word, bytes) else { return nil }
     let hasYear = cursor.skip(", ", bytes) || bytes.looksLike(" 0000 ", at: cursor.at, end: cursor.end)
     if hasYear { cursor.skipBlanks(bytes) }
     // 1972 is a leap year, so that the 29th of February is a day.
     guard let year = hasYear ? cursor.number(digits: 4, bytes) : 1972 else { return nil }
-    var date = CivilTime(year: year, month: month.number, day: day)
+    var date = CivilTime(year: year, month: month, day: day)
     let time = PrintedTime(on: date, bytes, cursor, missing: hasYear ? .nothing : .year)
     guard let time, isWeekday, !hasYear else { return time }
     // `date` prints the year behind the time and its zone.
@@ -165,6 +157,13 @@ struct StampReader: Sendable {
     var dated = PrintedTime(on: date, bytes, cursor)
     dated?.end = rest.at
     return dated
+  }
+
+  private mutating func month(named word: Range<Int>, _ bytes: Span<UInt8>) -> Int? {
+    if case let name = bytes.hash(word), lastMonth.name != name {
+      lastMonth = (name, MonthNames.month(bytes.text(word)))
+    }
+    return lastMonth.number
   }
 
   /// svlogd's TAI64N label `@400000005f842f7f18f7c6bc`: 16 hexadecimal digits of seconds, 8 of nanoseconds.

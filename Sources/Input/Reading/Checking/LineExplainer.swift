@@ -1,4 +1,3 @@
-import CByteScan
 public import Model
 
 public struct LineExplanation: Hashable, Sendable {
@@ -21,7 +20,7 @@ public struct LineExplanation: Hashable, Sendable {
 /// Shows how single lines are recognised, for authors of parser files and for tests.
 public struct LineExplainer: ~Copyable {
   var recognizer: Recognizer
-  var source = line_source_new()
+  var source = SourceState()
 
   /// `isExhaustive` tries every head and pattern in turn: the slow oracle with which the fast search must agree.
   public init(catalogue: ParserCatalogue, isExhaustive: Bool = false) {
@@ -32,7 +31,7 @@ public struct LineExplainer: ~Copyable {
   ///
   /// `program` is the syslog identifier or file name that the framing would give; `isFirst` forgets earlier lines.
   public mutating func explain(_ line: String, program: String? = nil, isFirst: Bool = false) -> [LineExplanation] {
-    if isFirst { source = line_source_new() }
+    if isFirst { source = SourceState() }
     let named = program.map { recognizer.catalogue.component(ofProgram: $0) } ?? -1
     return Self.withText(of: line.utf8.span) { explanations(recognizer.recognize($0, &source, named: named), $0) }
   }
@@ -41,8 +40,8 @@ public struct LineExplainer: ~Copyable {
   mutating func explainUnderEachHead(_ line: String) -> [LineExplanation] {
     Self.withText(of: line.utf8.span) { line in
       (0..<Int(recognizer.catalogue.tables.lists.heads.count)).flatMap { index -> [LineExplanation] in
-        var source = line_source_new()
-        guard recognizer.catalogue.tables.head(index).use == HEAD_ALWAYS,
+        var source = SourceState()
+        guard recognizer.catalogue.tables.head(index).use == .always,
           let found = recognizer.recent(index, line, &source, isComplete: true)
         else { return [] }
         return explanations(found, line)

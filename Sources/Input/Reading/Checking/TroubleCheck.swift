@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 
 /// Reads the examples of rules as a log would be read.
@@ -45,7 +44,7 @@ enum TroubleCheck {
       )
     }
     return LineBatch(
-      bytes: bytes + repeatElement(0x0A, count: Int(TEXT_PADDING) + 1),
+      bytes: bytes,
       lines: lines,
       programs: catalogue.components.map { $0.programs.first ?? "" }
     )

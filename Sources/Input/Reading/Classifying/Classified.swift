@@ -1,4 +1,3 @@
-import CByteScan
 public import Model
 
 /// The classifier's output; the caller may remove `events` and `readings` after each batch, but not `tallies`.
@@ -38,9 +37,9 @@ public struct SourceTally: Sendable {
 
   public var components: [Int] { (0..<64).filter { componentBits >> UInt64($0) & 1 != 0 } }
 
-  /// Copies what C code has counted.
-  mutating func update(from source: borrowing line_source) {
-    (lines, recognizedLines, events) = (Int(source.lines), Int(source.recognized_lines), Int(source.events))
+  /// Copies what the line loop has counted.
+  mutating func update(from source: borrowing SourceState) {
+    (lines, recognizedLines, events) = (source.lines, source.recognizedLines, source.events)
     componentBits = source.components
     guard source.clock.latest.number > 0 else { return }
     first = ClockReading(source.clock.first)

@@ -1,4 +1,3 @@
-import CByteScan
 public import Model
 
 /// Turns batches of lines into events; the result does not depend on where the batches were cut.
@@ -15,6 +14,8 @@ public struct Classifier: ~Copyable {
   private let words: ClientWords?
   /// Made once a source without a parser has enough lines to pay for it.
   private var ruleLiterals: RuleLiterals?
+  /// The groups of the traits' literals in the last line that it has searched.
+  private var searched: (arrival: Int64, groups: LiteralSearch.Groups)?
   private var remarks: [RemarkReader] = []
   /// The programs that stand for messages without their heads.
   private var barePrograms: Set<Int> = []
@@ -23,7 +24,7 @@ public struct Classifier: ~Copyable {
 
   public init(catalogue: ParserCatalogue, folding: RoutineFolding = .none) {
     recognizer = Recognizer(catalogue)
-    events = EventBuffer(catalogue.tables, folding)
+    events = EventBuffer(catalogue.tables, folding, recognizer.dispatcher)
     words = ClientWords(catalogue)
   }
 
@@ -36,21 +37,25 @@ public struct Classifier: ~Copyable {
       }
       namedComponents.append(Int32(recognizer.catalogue.component(ofProgram: batch.programs[namedComponents.count])))
     }
-    let (bytes, lines) = (batch.bytes.span, batch.lines.span)
+    let (bytes, lines, programs) = (batch.bytes.span, batch.lines.span, namedComponents)
     var index = 0
     while true {
-      let found = run(batch, from: index)
-      index = found.index
+      let stop = events.loop.run(
+        lines,
+        of: bytes,
+        from: index,
+        firstArrival: batch.firstArrival,
+        programs: programs.span
+      )
+      index = stop.index
       guard index < lines.count else { break }
       let record = lines[index]
       var end = Int(record.start) + min(Int(record.length), Recognizer.maximumLength)
       if record.source >= 0, record.range.upperBound <= bytes.count {
         while end > Int(record.start), bytes[end - 1].isBlank { end -= 1 }
         bytes.withLine(Int(record.start), end) { text in
-          var reading = clock_reading()
-          (reading.source, reading.number, reading.outer) = (record.source, record.number, record.outer)
-          reading.arrival = Int64(batch.firstArrival + index)
-          consume(LineContext(text: text, reading: reading, program: Int(record.program)), found)
+          let reading = LineReading(record, arrival: batch.firstArrival + index)
+          consume(LineContext(text: text, reading: reading, program: Int(record.program)), stop.found)
         }
       }
       index += 1
@@ -59,29 +64,13 @@ public struct Classifier: ~Copyable {
     finishBatch(lines.count < tallies.count ? batch.lines.map { Int($0.source) } : Array(tallies.indices))
   }
 
-  /// Lets `line_run` handle noise and routine lines, and returns the first other line.
-  private mutating func run(_ batch: borrowing LineBatch, from index: Int) -> line_found {
-    let (bytes, lines) = (batch.bytes, batch.lines)
-    let (programs, functions) = (namedComponents, recognizer.catalogue.functions)
-    let counts = line_counts(
-      bytes: bytes.count,
-      lines: lines.count,
-      sources: events.sources.count,
-      programs: programs.count,
-      functions: functions.count
-    )
-    return recognizer.dispatcher.lend { [first = Int64(batch.firstArrival)] parsers in
-      line_run(parsers, functions, &events.retention, &events.sources, programs, bytes, lines, counts, first, index)
-    }
-  }
-
   /// Ends open records and flushes the buffers; call it once, after the last batch.
   public mutating func finish(into output: inout Classified) {
     swap(&events.output, &output)
     defer { swap(&events.output, &output) }
     for source in tallies.indices {
       endRecord(of: source, isComplete: true)
-      clock_sampler_finish(&events.sources[source].clock, &events.retention)
+      events.loop.sources[source].clock.finish(&events.loop.retention)
     }
     flushBuffered()
     finishBatch(Array(tallies.indices))
@@ -94,43 +83,43 @@ public struct Classifier: ~Copyable {
     events.moveReadings()
     while events.output.tallies.count < tallies.count { events.output.tallies.append(SourceTally()) }
     for source in sources where tallies.indices.contains(source) {
-      tallies[source].update(from: events.sources[source])
+      tallies[source].update(from: events.loop.sources[source])
       tallies[source].shape = outside[source]?.shape
       events.output.tallies[source] = tallies[source]
     }
   }
 
-  /// `known` has the head and the message if `line_run` has found them.
-  private mutating func consume(_ line: LineContext, _ known: line_found) {
+  /// `known` has the head and the message if the loop has found them.
+  private mutating func consume(_ line: LineContext, _ known: (head: Int, slot: Int32)?) {
     let source = line.source
     while source >= tallies.count {
-      events.sources.append(line_source_new())
+      events.loop.sources.append(SourceState())
       tallies.append(SourceTally())
       pending.append(nil)
       remarks.append(RemarkReader())
       outside.append(words == nil ? nil : OutsideLog())
-      events.sources[outside.count - 1].is_watched = words != nil
+      events.loop.sources[outside.count - 1].isWatched = words != nil
     }
-    events.sources[source].lines += 1
+    events.loop.sources[source].lines += 1
     if pending[source] != nil, extend(line) { return }
     guard !line.text.isEmpty else {
-      events.sources[source].recognized_lines += 1
+      events.loop.sources[source].recognizedLines += 1
       return
     }
     if readWithoutRules(line) { return }
-    if known.head >= 0,
-      let found = recognizer.fitted(Int(known.head), line.text, &events.sources[source], slot: known.slot)
+    if let known,
+      let found = recognizer.fitted(known.head, line.text, &events.loop.sources[source], slot: known.slot)
     {
       return finishLine(found, line)
     }
     let named = component(of: line)
     if named >= 0, barePrograms.contains(line.program) {
       var (found, line) = (recognizer.bare(line.text, of: named), line)
-      found.stamp = Stamp(exchange(&line.reading.outer, with: line_time()))
-      (outside[source], events.sources[source].is_watched) = (nil, false)
+      found.stamp = Stamp(exchange(&line.reading.outer, with: LineTime()))
+      (outside[source], events.loop.sources[source].isWatched) = (nil, false)
       return finishLine(found, line)
     }
-    let found = recognizer.recognize(line.text, &events.sources[source], named: named)
+    let found = recognizer.recognize(line.text, &events.loop.sources[source], named: named)
     if found.head < 0, !found.isClaimed {
       if let record = recognizer.timedProxyMessage(line.text) {
         let rest = LineContext(text: record.text, reading: line.reading, program: line.program)
@@ -142,13 +131,13 @@ public struct Classifier: ~Copyable {
           reading: line.reading,
           program: line.program
         )
-        let record = recognizer.recognize(rest.text, &events.sources[source], named: named)
+        let record = recognizer.recognize(rest.text, &events.loop.sources[source], named: named)
         if record.head >= 0, !record.isOpen { return finishLine(record, rest, whole: line) }
       }
     }
     guard found.isOpen else { return finishLine(found, line) }
     pending[source] = PendingRecord(bytes: Array(line.text.bytes), head: found.head, reading: line.reading)
-    (events.sources[source].has_open_record, events.sources[source].function) = (true, nil)
+    events.loop.sources[source].hasOpenRecord = true
   }
 
   /// Reads a line of a source without a parser as a client's, if it has no literal that any message or rule needs.
@@ -156,17 +145,18 @@ public struct Classifier: ~Copyable {
   /// That saves the search for its head. False if the line has to take the usual way.
   private mutating func readWithoutRules(_ line: LineContext) -> Bool {
     let source = line.source
-    guard events.sources[source].lines > RuleLiterals.fewestLines, let log = outside[source], let words,
+    guard events.loop.sources[source].lines > RuleLiterals.fewestLines, let log = outside[source], let words,
       remarks[source].isAtRest, component(of: line) < 0
     else { return false }
     if ruleLiterals == nil {
       ruleLiterals = RuleLiterals(recognizer.catalogue, besides: recognizer.traitFinder.literals)
     }
-    let found = ruleLiterals?.groupsOfTraits(inPlainLine: line.text) { group in
-      recognizer.mayHaveMessage(of: group, line.text, &events.sources[source])
+    let found = ruleLiterals?.search(line.text) { group in
+      recognizer.mayHaveMessage(of: group, line.text, &events.loop.sources[source])
         || group == words.component && words.message(in: line.text, recognizer.dispatcher) != nil
     }
-    guard let groups = found else { return false }
+    searched = found.map { (line.reading.arrival, $0.traits) }
+    guard let (groups, isPlain) = found, isPlain else { return false }
     var line = line
     let attempts = log.read(
       &line,
@@ -177,9 +167,11 @@ public struct Classifier: ~Copyable {
       &recognizer
     )
     // Only a head's time is read as a clock.
-    if Stamp(events.sources[source].clock.latest.own) == nil { line.reading.own = line_time() }
-    clock_sampler_add(&events.sources[source].clock, &events.retention, &line.reading)
-    if log.isClient || events.sources[source].is_record_recognized { events.sources[source].recognized_lines += 1 }
+    if Stamp(events.loop.sources[source].clock.latest.own) == nil { line.reading.own = LineTime() }
+    events.sampleClock(line.reading)
+    if log.isClient || events.loop.sources[source].isRecordRecognized {
+      events.loop.sources[source].recognizedLines += 1
+    }
     if !attempts.isEmpty { emit(attempts) }
     return true
   }
@@ -194,7 +186,7 @@ public struct Classifier: ~Copyable {
     guard let head = pending[source]?.head else { return false }
     // Inside a quoted field, all quotes are doubled, also those of a record that a statement quotes.
     if line.text.bytes.prefix(2).last?.isDigit == true, !ServerPrefix.hasDoubledQuotes(line.text.bytes),
-      recognizer.fitted(head, line.text, &events.sources[source]) != nil
+      recognizer.fitted(head, line.text, &events.loop.sources[source]) != nil
     {
       // The open record was cut off.
       endRecord(of: source, isComplete: true)
@@ -211,10 +203,10 @@ public struct Classifier: ~Copyable {
   private mutating func endRecord(of source: Int, isComplete: Bool) {
     guard let record = pending[source] else { return }
     record.bytes.span.withLine(0, min(record.bytes.count, Recognizer.maximumLength)) { text in
-      let found = recognizer.fitted(record.head, text, &events.sources[source], isComplete: isComplete)
+      let found = recognizer.fitted(record.head, text, &events.loop.sources[source], isComplete: isComplete)
       guard isComplete || found?.isOpen == false else { return }
       pending[source] = nil
-      events.sources[source].has_open_record = false
+      events.loop.sources[source].hasOpenRecord = false
       if let found { finishLine(found, LineContext(text: text, reading: record.reading), lines: record.lines) }
     }
   }
@@ -222,26 +214,26 @@ public struct Classifier: ~Copyable {
   /// Updates the source's counts and clock, and emits the line's events.
   private mutating func finishLine(_ found: Recognition, _ line: LineContext, whole: LineContext? = nil, lines: Int = 1)
   {
-    if let log = outside[line.source], readAsClient(found, line, whole: whole ?? line, log) { return }
+    if let log = outside[line.source], readAsClient(found, line, whole: whole ?? line, lines: lines, log) { return }
     var line = line
-    line.reading.own = line_time(found.stamp)
+    line.reading.own = LineTime(found.stamp)
     let source = line.source
     // An empty message, such as Patroni's `ERROR: ` before a traceback, is not an unknown one.
     let isEmpty = found.head >= 0 && found.text.isEmpty
     let isClaimed = isEmpty || found.isClaimed || recognizer.extras.contains { $0.isClaimed }
-    clock_sampler_add(&events.sources[source].clock, &events.retention, &line.reading)
-    if found.head >= 0 || found.isClaimed && recognizer.catalogue.tables.message(found.slot).is_block != 0 {
-      events.sources[source].is_record_recognized = isClaimed
+    events.sampleClock(line.reading)
+    if found.head >= 0 || found.isClaimed && recognizer.catalogue.tables.message(found.slot).isBlock {
+      events.loop.sources[source].isRecordRecognized = isClaimed
     }
-    let isRecognized = isClaimed || found.head < 0 && events.sources[source].is_record_recognized
-    if found.component >= 0 { events.sources[source].components |= 1 << UInt64(min(found.component, 63)) }
+    let isRecognized = isClaimed || found.head < 0 && events.loop.sources[source].isRecordRecognized
+    if found.component >= 0 { events.loop.sources[source].components |= 1 << UInt64(min(found.component, 63)) }
     let isError =
       found.head >= 0
       ? !isClaimed && recognizer.level(of: found) ?? .info >= .error
       : !isRecognized && ErrorWords.occur(in: line.text.bytes.span)
     let isKnown = tell(found, line, isError: isError)
-    if isKnown, found.head >= 0 { events.sources[source].is_record_recognized = true }
-    if isRecognized || isKnown { events.sources[source].recognized_lines += Int64(lines) }
+    if isKnown, found.head >= 0 { events.loop.sources[source].isRecordRecognized = true }
+    if isRecognized || isKnown { events.loop.sources[source].recognizedLines += lines }
     if isError, !isKnown { tallies[source].keepUnrecognized(line) }
   }
 
@@ -266,24 +258,30 @@ public struct Classifier: ~Copyable {
         events.output.events.append(remark)
       }
     }
-    events.sources[source].awaits_reason = remarks[source].awaitsReason
-    if remarks[source].awaitsReason { events.sources[source].function = nil }
+    events.loop.sources[source].awaitsReason = remarks[source].awaitsReason
     return own.1
   }
 
   /// False if the line is left to its parser.
-  private mutating func readAsClient(_ found: Recognition, _ line: LineContext, whole: LineContext, _ log: OutsideLog)
+  private mutating func readAsClient(
+    _ found: Recognition,
+    _ line: LineContext,
+    whole: LineContext,
+    lines: Int,
+    _ log: OutsideLog
+  )
     -> Bool
   {
     let source = line.source
     guard !recognizer.showsKnownProgram(found, line.text), !log.namesAgent else {
-      (outside[source], events.sources[source].is_watched) = (nil, false)
+      (outside[source], events.loop.sources[source].isWatched) = (nil, false)
       return false
     }
     let role = found.component < 0 ? nil : recognizer.role(of: found.component)
     guard !recognizer.hasEvent(found) || role != .runtime && role != .operation, let words else { return false }
     var whole = whole
-    let groups = recognizer.traitFinder.groups(in: whole.text.bytes.span)
+    let known = searched.flatMap { $0.arrival == whole.reading.arrival && lines == 1 ? $0.groups : nil }
+    let groups = known ?? recognizer.traitFinder.groups(in: whole.text.bytes.span)
     let attempts = log.read(&whole, found, groups: groups, mayHaveMessage: true, words, &recognizer)
     guard log.isClient else { return false }
     // With no other source, what it quotes or says is all that there is of the cluster.
@@ -296,9 +294,9 @@ public struct Classifier: ~Copyable {
     }
 
     var reading = line.reading
-    reading.own = line_time(found.stamp)
-    clock_sampler_add(&events.sources[source].clock, &events.retention, &reading)
-    events.sources[source].recognized_lines += 1
+    reading.own = LineTime(found.stamp)
+    events.sampleClock(reading)
+    events.loop.sources[source].recognizedLines += 1
     // The recognizer still has the parts of the current line.
     if let current = attempts.last, current.text == nil {
       var found = found
@@ -325,7 +323,7 @@ public struct Classifier: ~Copyable {
   @discardableResult
   private mutating func emit(_ found: Recognition, _ line: LineContext, record: Int? = nil) -> Event? {
     let count = recognizer.extras.reduce(recognizer.hasEvent(found) ? 1 : 0) { $0 + (recognizer.hasEvent($1) ? 1 : 0) }
-    events.sources[line.source].events += Int64(count)
+    events.loop.sources[line.source].events += count
     guard count > 0,
       let decision = recognizer.extras.isEmpty
         ? events.take(found, line, recognizer.dispatcher) : .init(isDisturbing: true)
@@ -336,7 +334,7 @@ public struct Classifier: ~Copyable {
       // Beyond the limit of its message, the one exit that matters might be dropped with them.
       events.uncount(found)
     } else if decision.isDisturbing {
-      events.retention.epoch += 1
+      events.loop.retention.epoch += 1
       flushBuffered()
     }
     if let first { events.output.events.append(first) }
@@ -354,16 +352,19 @@ public struct Classifier: ~Copyable {
 
   /// Turns all buffered lines into events, in arrival order.
   private mutating func flushBuffered() {
-    var source = line_source_new()
-    let lines = events.takeBuffered()
-    for index in lines.indices.sorted(by: { lines[$0].line.reading.arrival < lines[$1].line.reading.arrival }) {
-      let (buffered, text) = (lines[index], lines[index].line.text)
-      let found =
-        buffered.head < 0
-        ? recognizer.headless(buffered.line, slot: buffered.slot)
-        : recognizer.fitted(buffered.head, text, &source, slot: buffered.slot)
-      guard let found, let event = recognizer.event(found, buffered.line, folded: buffered.folded) else { continue }
-      events.output.events.append(event)
+    var source = SourceState()
+    for buffered in events.loop.buffers.takeLines() {
+      buffered.text.span.withLine(0, buffered.text.count) { text in
+        let line = LineContext(text: text, reading: buffered.reading)
+        let found =
+          buffered.head < 0
+          ? recognizer.headless(line, slot: buffered.slot)
+          : recognizer.fitted(buffered.head, text, &source, slot: buffered.slot)
+        guard let found, let event = recognizer.event(found, line, folded: buffered.folded.map(FoldedRun.init)) else {
+          return
+        }
+        events.output.events.append(event)
+      }
     }
   }
 }

@@ -1,8 +1,7 @@
-import CByteScan
 import Model
 
-/// Finds a text's message, and runs the patterns for which `line_message.c` calls back.
-final class Dispatcher {
+/// Finds a text's message, and runs the patterns that the search by literals asks for.
+final class Dispatcher: MessagePatterns {
   /// A message's definition, decoded on first use.
   final class Rule {
     let message: MessageDefinition
@@ -23,43 +22,29 @@ final class Dispatcher {
   }
 
   private let catalogue: ParserCatalogue
+  private let tables: ParserTables
   private let isExhaustive: Bool
   private var rules: [Rule?]
   private var patterns: PatternSet
 
-  static let none = Int32(NO_MESSAGE)
+  static let none = TableMessage.noSlot
 
   /// `isExhaustive` tries every pattern in turn, without the JIT compiler.
   init(_ catalogue: ParserCatalogue, isExhaustive: Bool) {
-    self.catalogue = catalogue
+    (self.catalogue, tables) = (catalogue, catalogue.tables)
     self.isExhaustive = isExhaustive
-    rules = Array(repeating: nil, count: Int(catalogue.tables.lists.messages.count))
+    rules = Array(repeating: nil, count: catalogue.tables.lists.messages.count)
     patterns = PatternSet(isNative: !isExhaustive)
-  }
-
-  func lend<Result>(to body: (line_parsers) -> Result) -> Result {
-    var parsers = line_parsers()
-    parsers.patterns = Unmanaged.passUnretained(self).toOpaque()
-    parsers.matches = { dispatcher, slot, text in
-      dispatcher.map { Unmanaged<Dispatcher>.fromOpaque($0)._withUnsafeGuaranteedRef { $0.matches(slot, text) } }
-        ?? false
-    }
-    return catalogue.tables.lend { tables in
-      parsers.tables = tables
-      return body(parsers)
-    }
   }
 
   /// The slot of the group's first matching message, or `none`; `level` and `head` are single bits.
   func first(of number: Int, claiming text: LineText, level: UInt64 = .max, head: UInt64 = .max) -> Int32 {
-    var group: table_group = catalogue.tables.item(number, of: catalogue.tables.lists.groups)
-    return lend { parsers in
-      var parsers = parsers
-      guard isExhaustive else { return message_find(&parsers, &group, text, level, head) }
-      let slots = group.first_slot..<group.first_slot + group.slot_count
-      return slots.first { message_accepts(parsers.tables, $0, level, head) && matches($0, text) }
-        ?? Self.none
+    guard isExhaustive else {
+      return tables.firstMessage(of: number, in: text.bytes.span, level: level, head: head, self)
     }
+    return tables.group(number).slots.first {
+      tables.message($0).accepts(level: level, head: head) && matches($0, text.bytes.span)
+    } ?? Self.none
   }
 
   func rule(of slot: Int32) -> Rule {
@@ -71,9 +56,9 @@ final class Dispatcher {
     return rule
   }
 
-  private func matches(_ slot: Int32, _ text: LineText) -> Bool {
-    (rules[Int(slot)]?.pattern ?? rule(of: slot).pattern).map { patterns.match($0, in: text.bytes.span) == .matched }
-      ?? true
+  func matches(_ slot: Int32, _ text: Span<UInt8>) -> Bool {
+    guard let pattern = rules[Int(slot)]?.pattern ?? rule(of: slot).pattern else { return true }
+    return patterns.match(pattern, in: text) == .matched
   }
 
   func captures(of rule: Rule, in text: LineText, _ body: (Field, LineText) -> Void) {

@@ -1,13 +1,10 @@
-import CByteScan
 import Model
 
-/// Collects the events to keep; routine lines go through the buffers of `retention.h`.
+/// Collects the events to keep; routine lines go through `RoutineBuffers`.
 ///
 /// A message that exceeds `RoutineFolding.limit` counts as routine, so that no flood fills the memory.
 struct EventBuffer: ~Copyable {
-  /// Shared with C code.
-  var sources: [line_source] = []
-  var retention = retention_state()
+  var loop: LineSifter
   /// The caller's value, swapped in for the duration of a batch.
   var output = Classified()
   private let tables: ParserTables
@@ -21,29 +18,22 @@ struct EventBuffer: ~Copyable {
     var folded: FoldedRun?
   }
 
-  /// `head` is -1 for a line without one.
-  typealias BufferedLine = (head: Int, slot: Int32, line: LineContext, folded: FoldedRun?)
-
-  init(_ tables: ParserTables, _ folding: RoutineFolding) {
+  init(_ tables: ParserTables, _ folding: RoutineFolding, _ dispatcher: Dispatcher) {
     (self.tables, self.folding) = (tables, folding)
-    retention.slot_count = tables.lists.messages.count
-    counts = [Int](repeating: 0, count: Int(retention.slot_count))
-    retention.count = Int64(folding.count)
-    retention.window = folding.window
-    retention.allowance = Int64(folding.allowance)
-    (retention.since, retention.until) = (folding.since?.milliseconds ?? 0, folding.until?.milliseconds ?? 0)
-    retention.readings = Int64(folding.readings ?? 0)
-    retention.buffers_readings = folding.readings != nil
-  }
-
-  deinit {
-    for source in sources { line_source_free(source) }
-    retention_free(retention)
+    counts = [Int](repeating: 0, count: tables.lists.messages.count)
+    loop = LineSifter(tables, patterns: dispatcher)
+    (loop.retention.count, loop.retention.window) = (folding.count, folding.window)
+    (loop.retention.allowance, loop.retention.readings) = (folding.allowance, folding.readings)
+    (loop.retention.since, loop.retention.until) = (folding.since?.milliseconds, folding.until?.milliseconds)
   }
 
   mutating func restart() {
-    for index in sources.indices { clock_sampler_restart(&sources[index].clock) }
+    for index in loop.sources.indices { loop.sources[index].clock.restart() }
     for slot in counts.indices { counts[slot] = 0 }
+  }
+
+  mutating func sampleClock(_ reading: LineReading) {
+    loop.sources[Int(reading.source)].clock.add(reading, &loop.retention)
   }
 
   mutating func uncount(_ found: Recognition) { counts[Int(found.slot)] -= 1 }
@@ -51,8 +41,8 @@ struct EventBuffer: ~Copyable {
   /// Decides on a line with a single message; nil if it was buffered.
   mutating func take(_ found: Recognition, _ line: LineContext, _ dispatcher: Dispatcher) -> Decision? {
     let routine = tables.message(found.slot).routine
-    var reading = line.reading
-    if routine == ROUTINE_NEVER {
+    let reading = line.reading
+    if routine == .never {
       let slot = Int(found.slot)
       counts[slot] &+= 1
       guard counts[slot] > folding.limit else { return Decision(isDisturbing: true) }
@@ -60,75 +50,57 @@ struct EventBuffer: ~Copyable {
     }
     // Only a line with a time can be evicted by its age.
     let mayBuffer = found.head >= 0 || found.stamp != nil || Stamp(reading.outer) != nil
-    let hasAllowance = retention.allowance > 0
-    if hasAllowance { retention.allowance -= 1 }
-    guard !hasAllowance, mayBuffer, line.text.count <= Int(LONGEST_BUFFERED_LINE),
-      let buffer = buffer(for: found, Self.routine(ofFlood: found, dispatcher) ?? routine, of: line.source)
+    let hasAllowance = loop.retention.allowance > 0
+    if hasAllowance { loop.retention.allowance -= 1 }
+    guard !hasAllowance, mayBuffer,
+      let buffer = buffer(for: found, Self.routine(ofFlood: found, dispatcher) ?? routine, line)
     else { return Decision() }
-    if routine_buffer_add(&retention, buffer, line.text, Int32(found.head), &reading) { return nil }
-    let isDisturbing = routine_buffer_bypass(&retention, buffer, &reading)
-    return Decision(
-      isDisturbing: isDisturbing,
-      folded: isDisturbing ? nil : takeFolded(buffer, until: buffer.pointee.last)
-    )
+    if loop.buffers.add(line.text.bytes.span, head: Int32(found.head), reading, to: buffer, loop.retention) {
+      return nil
+    }
+    let (isDisturbing, folded) = loop.buffers.bypass(buffer, reading, &loop.retention)
+    return Decision(isDisturbing: isDisturbing, folded: folded.map(FoldedRun.init))
   }
 
   /// A client's errors end when they pause, so both ends of each pause in a flood of them are kept.
-  private static func routine(ofFlood found: Recognition, _ dispatcher: Dispatcher) -> line_routine? {
-    dispatcher.rule(of: found.slot).message.event?.isClientFailure == true ? ROUTINE_RHYTHMIC : nil
+  private static func routine(ofFlood found: Recognition, _ dispatcher: Dispatcher) -> LineRoutine? {
+    dispatcher.rule(of: found.slot).message.event?.isClientFailure == true ? .rhythmic : nil
   }
 
-  private mutating func buffer(for found: Recognition, _ routine: line_routine, of source: Int)
-    -> UnsafeMutablePointer<routine_buffer>?
-  {
-    let series = found.series.map { withUnsafeBytes(of: $0) { PaddedText($0) } }
-    let (routine, text) = series.map { (ROUTINE_REPEATING, $0.text) } ?? (routine, found.text)
-    defer { withExtendedLifetime(series) {} }
-    return routine_buffer_find(&retention, &sources[source].buffers, Int32(source), routine, found.slot, text)
-  }
-
-  /// Returns and resets the buffer's count of evicted lines.
-  private func takeFolded(_ buffer: UnsafeMutablePointer<routine_buffer>, until time: Int64) -> FoldedRun? {
-    guard buffer.pointee.folded > 0 else { return nil }
-    defer { buffer.pointee.folded = 0 }
-    return FoldedRun(count: Int(buffer.pointee.folded), milliseconds: max(0, time - buffer.pointee.folded_from))
-  }
-
-  /// Empties the buffers; the texts are valid until the next line is buffered.
-  mutating func takeBuffered() -> [BufferedLine] {
-    var lines: [BufferedLine] = []
-    for buffer in (0..<Int(retention.buffer_count)).map({ retention.buffers + $0 }) {
-      for position in 0..<buffer.pointee.pending.count {
-        guard let entry = routine_buffer_line(buffer, position) else { continue }
-        let start = UnsafeRawPointer(entry + 1).assumingMemoryBound(to: UInt8.self)
-        let text = LineText(start: start, end: start + Int(entry.pointee.length))
-        let line = LineContext(text: text, reading: entry.pointee.reading)
-        lines.append(
-          (Int(entry.pointee.head), buffer.pointee.slot, line, takeFolded(buffer, until: entry.pointee.time))
-        )
-      }
-      buffer.pointee.pending.count = 0
+  private mutating func buffer(for found: Recognition, _ routine: LineRoutine, _ line: LineContext) -> Int? {
+    func buffer(for text: Span<UInt8>, _ routine: LineRoutine) -> Int? {
+      loop.buffers.buffer(
+        for: text,
+        slot: found.slot,
+        routine,
+        source: line.reading.source,
+        lineLength: line.text.count
+      )
     }
-    return lines
+    guard let series = found.series else { return buffer(for: found.text.bytes.span, routine) }
+    let key = InlineArray<8, UInt8> { UInt8(truncatingIfNeeded: series >> (8 * $0)) }
+    return buffer(for: key.span, .repeating)
   }
 
   mutating func moveReadings() {
-    let first = retention.output.items?.assumingMemoryBound(to: clock_reading.self)
-    let emitted = UnsafeBufferPointer(start: first, count: Int(retention.output.count))
-    for reading in emitted { output.readings.append(ClockReading(reading)) }
-    retention.output.count = 0
+    for reading in loop.retention.output { output.readings.append(ClockReading(reading)) }
+    loop.retention.output.removeAll(keepingCapacity: true)
   }
 }
 
+extension FoldedRun {
+  init(_ lines: EvictedLines) { self.init(count: lines.count, milliseconds: lines.milliseconds) }
+}
+
 extension ClockReading {
-  init(_ reading: clock_reading) {
+  init(_ reading: LineReading) {
     self.init(
       source: SourceID(Int(reading.source)),
       line: Int(reading.number),
       arrival: Int(reading.arrival),
       stamp: Stamp(reading.own),
       outer: Stamp(reading.outer),
-      followsOthers: reading.follows_others
+      followsOthers: reading.followsOthers
     )
   }
 }

@@ -1,4 +1,3 @@
-import CByteScan
 package import Model
 
 /// A known message in a pasted line, behind a prefix that nothing describes, or without its head.
@@ -57,7 +56,7 @@ extension LineExplainer {
   }
 
   private mutating func reading(of text: LineText, hasPrefix: Bool) -> (program: String?, hasTime: Bool)? {
-    var source = line_source_new()
+    var source = SourceState()
     if hasPrefix, text.bytes[0].isDigit || text.bytes[0].isOne(of: "[{<"),
       case let found = recognizer.recognize(text, &source, named: -1),
       found.head >= 0, found.level >= 0, recognizer.role(of: found.component).isOfCluster,

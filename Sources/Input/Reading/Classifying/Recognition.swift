@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 
 struct Recognition {
@@ -23,7 +22,7 @@ struct Recognition {
 struct LineContext {
   var text: LineText
   /// Its `own` time is set once the head is known.
-  var reading: clock_reading
+  var reading: LineReading
   /// The index of the program that the framing names, or -1.
   var program = -1
 
@@ -35,7 +34,7 @@ struct PendingRecord {
   var bytes: [UInt8]
   var head: Int
   /// That of the record's first line.
-  var reading: clock_reading
+  var reading: LineReading
   var lines = 1
 
   /// True if the record has reached its size limit.
@@ -43,6 +42,6 @@ struct PendingRecord {
     bytes.append(0x0A)
     bytes += line.bytes
     lines += 1
-    return lines >= MOST_LINES_OF_RECORD || bytes.count > Recognizer.maximumLength
+    return lines >= LineRecord.mostLinesOfRecord || bytes.count > Recognizer.maximumLength
   }
 }

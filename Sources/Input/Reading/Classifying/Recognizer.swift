@@ -1,21 +1,20 @@
-import CByteScan
 import Model
 
 /// Finds a line's head and message; the results are valid until the next line.
 struct Recognizer: ~Copyable {
 
   let catalogue: ParserCatalogue
+  let tables: ParserTables
   let dispatcher: Dispatcher
   let matcher: RuleMatcher
   /// Whether every head and pattern is tried in turn, as an oracle for tests.
   let isExhaustive: Bool
   /// Further messages of the current record.
   private(set) var extras: [Recognition] = []
-  private var fit = head_fit()
-  private var printed = [head_field](repeating: head_field(), count: Int(HEAD_FIELDS))
-  private var cells: [text_cell] = []
+  private var headMatcher = HeadMatcher()
+  private var recordMatcher = RecordMatcher()
   /// Keeps the decoded texts of the current record alive.
-  private(set) var texts: [PaddedText] = []
+  private(set) var texts: [OwnedText] = []
   /// The first head that matched only by skipping a level word, or -1.
   private var weak = -1
   /// Decoded on first use.
@@ -24,28 +23,26 @@ struct Recognizer: ~Copyable {
   /// Made on first use.
   var clientWords: ClientWords?
 
-  static let maximumLength = Int(LONGEST_LINE)
+  static let maximumLength = LineRecord.longestLine
 
   init(_ catalogue: ParserCatalogue, isExhaustive: Bool = false) {
-    self.catalogue = catalogue
+    (self.catalogue, tables) = (catalogue, catalogue.tables)
     self.isExhaustive = isExhaustive
     dispatcher = Dispatcher(catalogue, isExhaustive: isExhaustive)
     matcher = RuleMatcher(catalogue, dispatcher)
     traitFinder = TraitFinder(catalogue.traits)
-    heads = Array(repeating: nil, count: Int(catalogue.tables.lists.heads.count))
+    heads = Array(repeating: nil, count: catalogue.tables.lists.heads.count)
   }
-
-  private var tables: ParserTables { catalogue.tables }
 
   /// Recognises a non-empty line; `named` is the component that the framing names, or -1.
   ///
   /// The order is: that component's heads, all other heads, headless messages, that component's catch-all heads.
-  mutating func recognize(_ line: LineText, _ source: inout line_source, named: Int) -> Recognition {
+  mutating func recognize(_ line: LineText, _ source: inout SourceState, named: Int) -> Recognition {
     weak = -1
     if let found = named >= 0 ? search(own: true, line, &source, named) : byMessage(line, &source) {
       // A loose head such as `{level}: {message}` also fits the server's lines that Patroni passes on.
-      let isRelayed = is_relayed(line, found.text.start)
-      guard !found.isClaimed, tables.head(found.head).use == HEAD_IF_NAMED, isRelayed || named < 0 else { return found }
+      let isRelayed = line.isRelayed(message: found.text)
+      guard !found.isClaimed, tables.head(found.head).use == .ifNamed, isRelayed || named < 0 else { return found }
       if let other = search(own: false, line, &source, named), other.isClaimed, isRelayed || hasEvent(other) {
         return other
       }
@@ -60,42 +57,35 @@ struct Recognizer: ~Copyable {
     if weak >= 0, let found = fitted(weak, line, &source) { return found }
     let result = headless(line)
     guard !result.isClaimed, named >= 0 else { return result }
-    for head in heads.indices where tables.head(head).use == HEAD_LAST_RESORT && tables.head(head).component == named {
+    for head in heads.indices where tables.head(head).use == .lastResort && tables.head(head).component == named {
       if let found = fitted(head, line, &source) { return found }
     }
     return result
   }
 
   /// Tries the heads that need a name, which this or an earlier message may give; two blanks are PostgreSQL's.
-  private mutating func byMessage(_ line: LineText, _ source: inout line_source) -> Recognition? {
+  private mutating func byMessage(_ line: LineText, _ source: inout SourceState) -> Recognition? {
     guard line.bytes[0].isLetter else { return nil }
-    for number: Int32 in tables.items(of: tables.item(Int(line.bytes[0]), of: tables.lists.candidates)) {
-      guard tables.head(Int(number)).use == HEAD_IF_NAMED, case let words = head(Int(number)).namedBy,
-        !words.isEmpty, let found = fitted(Int(number), line, &source), !is_relayed(line, found.text.start),
+    for number: Int32 in tables.items(of: tables[tables.lists.candidates, Int(line.bytes[0])]) {
+      guard tables.head(Int(number)).use == .ifNamed, case let words = head(Int(number)).namedBy,
+        !words.isEmpty, let found = fitted(Int(number), line, &source), !line.isRelayed(message: found.text),
         case let beginning = found.text.string(limit: 80),
-        source.named_head == number || hasEvent(found) && words.contains(where: { strstr(beginning, $0) != nil })
+        source.namedHead == number
+          || hasEvent(found) && words.contains(where: { beginning.utf8.span.holds(Array($0.utf8)) })
       else { continue }
-      source.named_head = number
+      source.namedHead = number
       return found
     }
     return nil
   }
 
   /// False only if no message of a group fits a line that the framing does not name.
-  mutating func mayHaveMessage(of group: Int, _ line: LineText, _ source: inout line_source) -> Bool {
+  mutating func mayHaveMessage(of group: Int, _ line: LineText, _ source: inout SourceState) -> Bool {
     guard group < catalogue.components.count else {
       return dispatcher.first(of: group, claiming: line) != Dispatcher.none || timedProxyMessage(line) != nil
     }
     guard !line.bytes[0].isBlank else { return true }
-    // One reference for the whole loop, instead of one for each head.
-    let tables: ParserTables = self.tables
-    let candidates: table_list = tables.item(Int(line.bytes[0]), of: tables.lists.candidates)
-    for position in 0..<Int(candidates.count) {
-      let head: table_head = tables.head(Int(tables.item(position, of: candidates) as Int32))
-      guard head.component == group, head.use != HEAD_LAST_RESORT else { continue }
-      if head.steps.count == 0 || match(head.steps, head, line, &source.minute) { return true }
-    }
-    return false
+    return headMatcher.mayMatch(anyHeadOf: Int32(group), in: line.bytes.span, tables, &source.times)
   }
 
   /// A line whose message is known without a head.
@@ -146,47 +136,47 @@ struct Recognizer: ~Copyable {
   mutating func fitted(
     _ number: Int,
     _ line: LineText,
-    _ source: inout line_source,
+    _ source: inout SourceState,
     slot: Int32? = nil,
     isComplete: Bool = false,
     yields: Bool = false
   ) -> Recognition? {
     let head = tables.head(number)
     var result = Recognition(text: line.part(0..<0), head: number, component: Int(head.component))
-    if head.steps.count == 0 {
-      guard takeRecord(line, &source.minute, into: &result, isComplete: isComplete) else { return nil }
+    if head.isRecord {
+      guard takeRecord(line, &source.times, into: &result, isComplete: isComplete) else { return nil }
     } else {
-      guard match(head.steps, head, line, &source.minute), let message = fit.message else { return nil }
-      if yields, fit.is_weak {
+      guard match(head, line, &source.times), case let fit = headMatcher.fit else { return nil }
+      if yields, fit.isWeak {
         if weak < 0 { weak = number }
         return nil
       }
       if !extras.isEmpty { extras = [] }
-      (result.text, result.level, result.stamp) = (LineText(start: message, end: line.end), fit.level, Stamp(fit.time))
-      result.processID = fit.pid < 0 ? nil : Int(fit.pid)
+      (result.text, result.level, result.stamp) = (line.part(fit.message..<line.count), fit.level, Stamp(fit.time))
+      result.processID = fit.processID < 0 ? nil : fit.processID
       result.slot = slot ?? self.slot(of: result)
     }
-    if head.use == HEAD_ALWAYS { line_source_remember(&source, Int32(number)) }
+    if head.use == .always { source.remember(head: Int32(number)) }
     return result
   }
 
   /// Tries the heads of the named component, or of all others; recent ones first.
-  private mutating func search(own: Bool, _ line: LineText, _ source: inout line_source, _ named: Int) -> Recognition? {
-    let tables: ParserTables = self.tables
-    let latest = [Int(source.heads.0), Int(source.heads.1), Int(source.heads.2), Int(source.heads.3)]
-    for head in latest where head >= 0 {
+  private mutating func search(own: Bool, _ line: LineText, _ source: inout SourceState, _ named: Int) -> Recognition? {
+    let latest = source.heads
+    for turn in latest.indices where latest[turn] >= 0 {
+      let head = Int(latest[turn])
       let component = tables.head(head).component
-      let isRelayed = own && line_source_relays(&source, component, Int32(named))
+      let isRelayed = own && source.relays(component, named: Int32(named))
       guard (component == named) == own || isRelayed, let found = recent(head, line, &source) else { continue }
-      if !isRelayed || is_relayed(line, found.text.start) { return found }
+      if !isRelayed || line.isRelayed(message: found.text) { return found }
     }
     let first = line.bytes.first { !$0.isBlank } == UInt8(ascii: "{") ? UInt8(ascii: "{") : line.bytes[0]
-    let candidates: table_list = tables.item(Int(first), of: tables.lists.candidates)
-    for position in isExhaustive ? heads.indices : 0..<Int(candidates.count) {
-      let number = isExhaustive ? position : Int(tables.item(position, of: candidates) as Int32)
+    let candidates = tables[tables.lists.candidates, Int(first)]
+    for position in isExhaustive ? heads.indices : 0..<candidates.count {
+      let number = isExhaustive ? position : Int(tables[candidates, position])
       let head = tables.head(number)
-      guard (head.component == named) == own, !latest.contains(number),
-        head.use == HEAD_ALWAYS || own && head.use == HEAD_IF_NAMED
+      guard (head.component == named) == own, !any(latest .== Int32(number)),
+        head.use == .always || own && head.use == .ifNamed
       else { continue }
       if let found = fitted(number, line, &source, yields: true) { return found }
     }
@@ -194,19 +184,17 @@ struct Recognizer: ~Copyable {
   }
 
   /// Matches a recent head, or a more specific one whose lines it would fit, too.
-  mutating func recent(_ head: Int, _ line: LineText, _ source: inout line_source, isComplete: Bool = false)
+  mutating func recent(_ head: Int, _ line: LineText, _ source: inout SourceState, isComplete: Bool = false)
     -> Recognition?
   {
-    for specific: table_specific_head in tables.items(of: tables.head(head).more_specific) {
+    for specific: SpecificHead in tables.items(of: tables.head(head).moreSpecific) {
       if let found = fitted(Int(specific.head), line, &source, yields: true) { return found }
     }
     return fitted(head, line, &source, isComplete: isComplete, yields: true)
   }
 
-  private mutating func match(_ steps: table_list, _ head: table_head, _ text: LineText, _ minute: inout time_cache)
-    -> Bool
-  {
-    catalogue.tables.lend { head_match($0, steps, head.component, text, &minute, &fit, &printed) }
+  private mutating func match(_ head: TableHead, _ text: LineText, _ times: inout TimeCache) -> Bool {
+    headMatcher.match(head.steps, of: head.component, in: text.bytes.span, tables, &times)
   }
 
   private func slot(of record: Recognition) -> Int32 {
@@ -227,42 +215,41 @@ struct Recognizer: ~Copyable {
   /// False if the line is no record of this head.
   private mutating func takeRecord(
     _ line: LineText,
-    _ minute: inout time_cache,
+    _ times: inout TimeCache,
     into result: inout Recognition,
     isComplete: Bool
   ) -> Bool {
-    var head = tables.head(result.head)
-    while cells.count <= head.places.count { cells.append(text_cell()) }
-    let record = catalogue.tables.lend { record_match($0, &head, line, &minute, &fit, &cells) }
-    guard record.state != RECORD_MISMATCH else { return false }
-    (result.stamp, result.level, result.isOpen) = (
-      Stamp(fit.time), fit.level, record.state == RECORD_OPEN && !isComplete
-    )
-    guard !result.isOpen, record.message.encoding != CELL_ABSENT else { return result.isOpen }
-    result.processID = fit.pid < 0 ? nil : Int(fit.pid)
+    let head = tables.head(result.head)
+    guard let record = recordMatcher.match(head, in: line.bytes.span, tables, &times) else { return false }
+    (result.stamp, result.level, result.isOpen) = (Stamp(record.time), record.level, record.isOpen && !isComplete)
+    guard !result.isOpen, let message = record.message else { return result.isOpen }
+    result.processID = record.processID
     (extras, texts) = ([], [])
-    result.text = plain(record.message, line)
+    result.text = plain(message, line)
     result.slot = slot(of: result)
-    for (place, cell) in zip(places(of: head), cells) where is_further_message(&head, place, cell) {
+    for place in 0..<head.places.count {
+      guard let (cell, level) = recordMatcher.furtherMessage(at: place, of: head, tables) else { continue }
       var extra = result
-      (extra.level, extra.text) = (place.number, plain(cell, line))
+      (extra.level, extra.text) = (level, plain(cell, line))
       extra.slot = slot(of: extra)
       extras.append(extra)
     }
     return true
   }
 
-  private func places(of head: table_head) -> [table_place] { tables.items(of: head.places) }
-
-  private mutating func plain(_ cell: text_cell, _ line: LineText) -> LineText {
-    let room = PaddedText(repeatElement(0, count: cell.end - cell.start))
-    texts.append(room)
-    return record_text(line, cell, UnsafeMutablePointer(mutating: room.text.start))
+  /// A cell's text, decoded and trimmed.
+  private mutating func plain(_ cell: Cell, _ line: LineText) -> LineText {
+    guard cell.needsDecoding(in: line.bytes.span) else { return line.part(line.bytes.span.trimming(cell.text)) }
+    var decoded: [UInt8] = []
+    cell.decode(line.bytes.span, to: &decoded)
+    let copy = OwnedText(decoded[decoded.span.trimming(decoded.indices)])
+    texts.append(copy)
+    return copy.text
   }
 
   // MARK: - Events
 
-  func hasEvent(_ found: Recognition) -> Bool { found.isClaimed && tables.message(found.slot).routine != ROUTINE_NOISE }
+  func hasEvent(_ found: Recognition) -> Bool { found.isClaimed && tables.message(found.slot).routine != .noise }
 
   func role(of component: Int) -> ComponentRole { catalogue.components[component].component.role }
 
@@ -276,11 +263,11 @@ struct Recognizer: ~Copyable {
     }
     let (fields, text) = (fields(of: found, line.text), line.text.string(limit: 8192))
     let kind = rule.message.event(for: fields[.value]) ?? usual
-    let program = program_scope(tables.message(found.slot).component)
+    let program = SignScope.program(tables.message(found.slot).component)
     let programs = found.head < 0 && program & matcher.nodeScope != 0 ? matcher.nodeScope : program
     let routine = tables.message(found.slot).routine
     let matches =
-      routine == ROUTINE_NEVER || routine == ROUTINE_SPORADIC
+      routine == .never || routine == .sporadic
       ? matcher.matches(of: found, line.text, programs: programs, kind: kind, fields: fields)
       : matcher.usersMatches(of: found, line.text, programs: programs)
     let event = Event(
@@ -321,12 +308,15 @@ struct Recognizer: ~Copyable {
     if found.head >= 0 {
       let head = head(found.head)
       for value in head.set { fields[value.field] = value.value }
-      for field in printed.prefix(Int(fit.field_count)) {
-        fields[Field.inOrder[Int(field.field)]] = line.part(Int(field.start)..<Int(field.end)).string()
+      let entry = tables.head(found.head)
+      for field in entry.isRecord ? [] : headMatcher.fields {
+        fields[Field.inOrder[field.number]] = line.part(field.range).string()
       }
-      for (place, cell) in zip(places(of: tables.head(found.head)), cells)
-      where place.part == PART_FIELD && place.number >= 0 && cell.end > cell.start {
-        fields[Field.inOrder[Int(place.number)]] = line.part(cell.start..<cell.end).string()
+      for index in 0..<entry.places.count {
+        guard case let place = tables[entry.places, index], place.part == .field, place.number >= 0,
+          let cell = recordMatcher.cells[index], !cell.text.isEmpty
+        else { continue }
+        fields[Field.inOrder[Int(place.number)]] = line.part(cell.text).string()
       }
     }
     let rule = dispatcher.rule(of: found.slot)

@@ -8,7 +8,7 @@ public struct TraitFinder: ~Copyable {
   private var places = [[Int]](repeating: [], count: EventKind.count)
   /// The same for each trait of a client's whole line.
   private var placesOfTraits = [[Int]](repeating: [], count: Trait.allCases.count)
-  private var patterns = PatternSet()
+  private var patterns = PatternSet(isAnchored: false)
   /// Whether each pattern has a capture; known after its first match.
   private var hasValue: [Bool?]
   /// The group of each definition's literals.
@@ -32,7 +32,7 @@ public struct TraitFinder: ~Copyable {
     hasValue = Array(repeating: nil, count: definitions.count)
     var next: Groups = Self.unconditional << 1
     for definition in definitions {
-      let place = patterns.add(definition.anchoredPattern)
+      let place = patterns.add(definition.pattern)
       for kind in definition.events { places[kind.number].append(place) }
       let hasGroup: Bool = !definition.contains.isEmpty && next < Self.firstSpareGroup
       groups.append(hasGroup ? next : Self.unconditional)

@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 
 /// Looks up the messages of the clients' parser, wherever in a line they stand.
@@ -17,9 +16,9 @@ struct ClientWords {
   init?(_ catalogue: ParserCatalogue) {
     guard let index = catalogue.components.firstIndex(where: { $0.component.name == "client" }) else { return nil }
     let (tables, client) = (catalogue.tables, catalogue.components[index])
-    let group: table_group = tables.item(index, of: tables.lists.groups)
+    let group = tables.group(index)
     func slot(named name: String) -> Int32 {
-      (group.first_slot..<group.first_slot + group.slot_count).last {
+      (group.firstSlot..<group.firstSlot + group.slotCount).last {
         client.messages[Int(tables.message($0).index)].name == name
       } ?? Dispatcher.none
     }

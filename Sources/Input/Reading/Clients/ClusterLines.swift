@@ -1,4 +1,3 @@
-import CByteScan
 package import Model
 
 /// Says which lines are those of the cluster's programs, which may be shared whole.

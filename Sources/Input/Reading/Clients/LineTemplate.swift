@@ -23,24 +23,29 @@ struct LineTemplate {
     var position = 0
     while position < text.count {
       let start: Int = position
-      var (hash, digits): (UInt64, Int) = (words &* 31, 0)
-      while position < text.count, case let byte = text[position], byte.isLetter || byte.isDigit || byte >= 0x80 {
-        hash = hash &* 131 &+ UInt64(byte)
-        digits &+= byte.isDigit ? 1 : 0
+      var (hash, kinds): (UInt64, UInt8) = (words &* 31, 0)
+      while case let byte = text[orZero: position], case let kind = Self.kind(of: byte), kind != 0 {
+        (hash, kinds) = (hash &* 131 &+ UInt64(byte), kinds | kind)
         position &+= 1
       }
-      let length: Int = position &- start
-      position &+= 1
-      guard length > 0 else { continue }
+      defer { position &+= 1 }
+      guard kinds != 0 else { continue }
       isEmpty = false
-      if digits == 0 {
-        (words, wordCount) = ((hash ^ hash >> 29) &* 0x9E37_79B9_7F4A_7C15, wordCount + 1)
-      } else if counter == nil, digits == length, length <= Self.longestCounter {
-        var number = 0
-        for place in start..<start + length { number = number * 10 + Int(text[place] - 0x30) }
-        counter = number
+      if kinds == Self.letter {
+        (words, wordCount) = ((hash ^ hash >> 29) &* 0x9E37_79B9_7F4A_7C15, wordCount &+ 1)
+      } else if kinds == Self.digit, counter == nil, position - start <= Self.longestCounter {
+        counter = text.number(digits: position - start, at: start)
       }
     }
+  }
+
+  private static var letter: UInt8 { 1 }
+  private static var digit: UInt8 { 2 }
+
+  /// 0 for a byte between words; computed without a branch, as random words make branches unpredictable.
+  @inline(__always)
+  private static func kind(of byte: UInt8) -> UInt8 {
+    (byte.isLetter ? letter : 0) | (byte.isDigit ? digit : 0) | byte >> 7
   }
 
   init(of event: Event) {

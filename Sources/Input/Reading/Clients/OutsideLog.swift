@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 
 /// Reads a source that no parser has claimed by its shape: a record begins at a time, a failure has the words of a
@@ -9,9 +8,9 @@ final class OutsideLog {
   /// A line that becomes an event.
   struct Line {
     /// Nil for the current line as its parser has read it.
-    var text: PaddedText?
+    var text: OwnedText?
     var slot: Int32
-    var reading: clock_reading
+    var reading: LineReading
     /// Lines with different values are never counted as repetitions of each other.
     var series: UInt64?
   }
@@ -84,7 +83,7 @@ final class OutsideLog {
     let role = found.component < 0 ? nil : recognizer.role(of: found.component)
     let isIndented = line.text.bytes[0].isBlank
     let time = isIndented && record.detail != nil ? nil : LooseTime(in: line.text.bytes.span, &stamps)
-    line.reading.own = line_time(found.stamp ?? time?.stamp)
+    line.reading.own = LineTime(found.stamp ?? time?.stamp)
     if let stamp = Stamp(line.reading.own) {
       record = Record(number: record.number + 1, stamp: stamp, role: role)
       ownShape.timedLines += 1
@@ -101,7 +100,7 @@ final class OutsideLog {
     let message = slot.map { (slot: $0, rule: recognizer.dispatcher.rule(of: $0)) }
     var current = Current(line: line, template: template, traits: traits, role: role, isIndented: isIndented)
     guard var next = attempt(in: &current, message, words, &recognizer.traitFinder) else { return released() }
-    if next.slot != parsed { next.text = next.text ?? PaddedText(line.text.bytes) }
+    if next.slot != parsed { next.text = next.text ?? OwnedText(line.text.bytes) }
     if isClient { return released() + [next] }
     if next.text != nil { hold(next, isOwnFailure: next.series == FailureSeries.other.rawValue) }
     return []
@@ -157,9 +156,9 @@ final class OutsideLog {
   }
 
   /// A collector's time is nearer to the truth than that of the record's first line.
-  private func dated(_ line: LineContext) -> clock_reading {
+  private func dated(_ line: LineContext) -> LineReading {
     var reading = line.reading
-    if reading.time == nil { reading.own = line_time(record.stamp) }
+    if reading.time == nil { reading.own = LineTime(record.stamp) }
     return reading
   }
 
@@ -202,7 +201,7 @@ final class OutsideLog {
   }
 
   /// psql's answer, or a driver's line that is no attempt; nil for a line without an event.
-  private func success(_ line: LineContext, _ kind: EventKind?) -> clock_reading? {
+  private func success(_ line: LineContext, _ kind: EventKind?) -> LineReading? {
     guard let kind else {
       record.isIgnored = true
       return nil
@@ -229,7 +228,7 @@ final class OutsideLog {
       guard !record.isIgnored, detail > earlier ?? .ownWords else { return nil }
       record.detail = detail
     }
-    let reading: clock_reading = dated(current.line)
+    let reading: LineReading = dated(current.line)
     let template: LineTemplate = record.opening ?? current.template
     let isUnavailable = current.traits.has(.serverUnavailable, &finder)
     let isLogin = !isUnavailable && current.traits.has(.loginRefused, &finder)
@@ -335,7 +334,7 @@ private enum FailureSeries: UInt64 {
   case error, login, answer, connection, total, other
 }
 
-extension clock_reading {
+extension LineReading {
   var time: Int64? { (Stamp(own) ?? Stamp(outer))?.milliseconds }
 }
 

@@ -1,5 +1,4 @@
 import Algorithms
-import CByteScan
 import Model
 
 /// The literals without which no message has an event and no rule fits, wherever in a line they stand.
@@ -35,7 +34,7 @@ struct RuleLiterals {
   private static var mostGroups: Int { certain.leadingZeroBitCount }
 
   /// Making the tables takes as long as reading so many lines without them.
-  static let fewestLines: Int64 = 1000
+  static let fewestLines: Int = 1000
   private static var tableBits: Int { 16 }
   private static var step: Int { 4 }
   private static var keyLength: Int { 8 }
@@ -48,21 +47,21 @@ struct RuleLiterals {
     let tables: ParserTables = catalogue.tables
     var texts: [[UInt8]: Groups] = [:]
     var words: [String] = Self.levels
-    let groups: [table_group] = tables.items(of: tables.lists.groups)
+    let groups: [TableGroup] = tables.items(of: tables.lists.groups)
     for (number, group) in groups.enumerated() {
-      let literals: [table_literal] =
+      let literals: [TableLiteral] =
         tables.items(of: group.beginnings.literals) + tables.items(of: group.inner.literals)
       for literal in literals where Self.matters(literal.owner, catalogue) {
         texts[tables.items(of: literal.text), default: 0] |= Self.group(ofMessages: number)
       }
-      for slot: Int32 in tables.items(of: group.unconditional) where tables.message(slot).routine != ROUTINE_NOISE {
-        let message: table_message = tables.message(slot)
+      for slot: Int32 in tables.items(of: group.unconditional) where tables.message(slot).routine != .noise {
+        let message: TableMessage = tables.message(slot)
         let levels: [String] = catalogue.components[Int(message.component)].messages[Int(message.index)].levels
         words += levels.map { " \($0) " }
         if levels.isEmpty { unconditional |= Self.group(ofMessages: number) }
       }
     }
-    for sign: table_sign in tables.items(of: tables.lists.signs) {
+    for sign: TableSign in tables.items(of: tables.lists.signs) {
       texts[tables.items(of: sign.longest), default: 0] |= Self.certain
     }
     let (short, long) = texts.partitioned { $0.key.count >= Self.keyLength + Self.step - 1 }
@@ -81,24 +80,24 @@ struct RuleLiterals {
 
   /// Noise shows nothing, unless a rule names it or it shows which program writes the source.
   private static func matters(_ slot: Int32, _ catalogue: ParserCatalogue) -> Bool {
-    let message: table_message = catalogue.tables.message(slot)
+    let message: TableMessage = catalogue.tables.message(slot)
     let role: ComponentRole = catalogue.components[Int(message.component)].component.role
-    return message.routine != ROUTINE_NOISE || message.rules.count > 0 || [.proxy, .operation, .client].contains(role)
+    return message.routine != .noise || message.rules.count > 0 || [.proxy, .operation, .client].contains(role)
   }
 
-  /// The groups of the traits' literals in a line; nil if a message or a rule may fit it.
+  /// The groups of the traits' literals in a line, and whether no message or rule can fit it.
   ///
   /// Short literals such as `GET /` stand in many lines, so they count only where `mayFit` their group of messages.
-  func groupsOfTraits(inPlainLine line: LineText, mayFit: (Int) -> Bool) -> Groups? {
-    guard !hasLongLiteral(in: line) else { return nil }
+  func search(_ line: LineText, mayFit: (Int) -> Bool) -> (traits: Groups, isPlain: Bool) {
     let groups: Groups = shortLiterals.groups(in: line.bytes.span) | unconditional
-    guard groups & Self.certain == 0 else { return nil }
+    let traits: Groups = groups & (Self.certain - 1) | TraitFinder.unconditional
+    guard groups & Self.certain == 0, !hasLongLiteral(in: line) else { return (traits, false) }
     var ofMessages: Groups = groups >> (Self.certain.trailingZeroBitCount + 1)
     while ofMessages != 0 {
-      if mayFit(ofMessages.trailingZeroBitCount) { return nil }
+      if mayFit(ofMessages.trailingZeroBitCount) { return (traits, false) }
       ofMessages &= ofMessages - 1
     }
-    return groups & (Self.certain - 1) | TraitFinder.unconditional
+    return (traits, true)
   }
 
   /// The keys are from the middle of the text, as many begin alike.
@@ -118,7 +117,7 @@ struct RuleLiterals {
     let keys: Span<UInt64> = filter.words.span
     var position = 0
     while position + Self.keyLength <= line.count {
-      let key: UInt64 = load_word(line.start + position)
+      let key: UInt64 = line.bytes.span.word(at: position)
       if KeyFilter.mayContain(key, in: keys), hasLiteral(withKey: key, at: position, in: line) { return true }
       position += Self.step
     }

@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 
 /// The series of one source, with their lines that have not become events yet.
@@ -17,6 +16,8 @@ struct SeriesTable {
   private var series: [UInt64: LineSeries] = [:]
   /// The series that keep no pace, of which only the first lines were kept.
   private(set) var dropped: Set<UInt64> = []
+  /// Some of them by six of their bits, which is faster than hashing a key again.
+  private var recentlyDropped = InlineArray<64, UInt64?>(repeating: nil)
   private var singles: [Single] = []
   /// The series that are steady, or have been.
   private var paced: [LineSeries] = []
@@ -48,7 +49,7 @@ struct SeriesTable {
   )
     -> LineSeries?
   {
-    if !isWorded, dropped.contains(key) { return nil }
+    if !isWorded, isDropped(key) { return nil }
     if let known = series[key] { return known }
     if isWorded {
       series[key] = LineSeries(isWorded: true)
@@ -65,9 +66,16 @@ struct SeriesTable {
     }
     let own = LineSeries(isWorded: false)
     series[key] = own
-    first.text = PaddedText(singles[place].text)
+    first.text = OwnedText(singles[place].text)
     add(first, text, firstTemplate, to: own, isNeeded: false)
     return own
+  }
+
+  private mutating func isDropped(_ key: UInt64) -> Bool {
+    let place = Int(key >> 32) % recentlyDropped.count
+    guard recentlyDropped[place] == key || dropped.contains(key) else { return false }
+    recentlyDropped[place] = key
+    return true
   }
 
   /// `isNeeded` keeps a line that follows the one before too closely.
@@ -92,7 +100,7 @@ struct SeriesTable {
     }
     var line = line
     line.reading.skipped = UInt16(clamping: exchange(&own.skipped, with: 0))
-    line.text = line.text ?? PaddedText(text.bytes.prefix(Self.longestLine))
+    line.text = line.text ?? OwnedText(text.bytes.prefix(Self.longestLine))
     if own.held.isEmpty { holding.append(own) }
     own.held.append(line)
     let room: Int = own.isWorded || own.isPaced ? OutsideLog.mostHeld : LineSeries.trial

@@ -1,4 +1,3 @@
-import CByteScan
 package import Model
 package import Parsers
 
@@ -69,7 +68,7 @@ package struct UsedLines: ~Copyable {
     return all
   }
 
-  private mutating func isUsed(_ record: line_record, at arrival: Int, in line: Span<UInt8>) -> Bool {
+  private mutating func isUsed(_ record: LineRecord, at arrival: Int, in line: Span<UInt8>) -> Bool {
     let id = SourceID(Int(record.source))
     guard let known = templates[id] else { return arrivals.contains(arrival) }
     let time: LooseTime? = LooseTime(in: line, &stamps)

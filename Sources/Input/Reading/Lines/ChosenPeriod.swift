@@ -1,4 +1,3 @@
-import CByteScan
 public import Model
 
 /// Tells by their first bytes that lines are far outside `--since` and `--until`, so that they need not be parsed.

@@ -1,16 +1,10 @@
-import CByteScan
 import Model
 
-/// Caches the framing of each writer's lines, so that C code only has to compare bytes and read a time of day.
+/// Caches the framing of each writer's lines, so that the line loop only has to compare bytes and read a time of day.
 struct FramingCache: Sendable {
-  /// More writers than this rarely alternate.
-  private static let most = 256
-
-  private var cache = framing_cache()
-  private var entries: [cached_framing] = []
-  private var rows: [framing_row] = []
+  private var framings = KnownFramings()
   private var writers: [(framing: Framing, origin: LineOrigin)] = []
-  private var known: Set<[UInt8]> = []
+  private var known: Set<[KnownFramings.Row]> = []
   /// The widest of Compose's prefixes so far.
   private let composeWidth: Int
   /// Lines that found the cache full; emptying it at once would make each line of many writers a miss.
@@ -19,17 +13,13 @@ struct FramingCache: Sendable {
   init(composeWidth: Int = 0) { self.composeWidth = composeWidth }
 
   /// The framing and origin of the last line found.
-  var latest: (framing: Framing, origin: LineOrigin) { writers[Int(cache.latest)] }
+  var latest: (framing: Framing, origin: LineOrigin) { writers[framings.latest] }
 
   /// Writes records up to the first line without a cached framing, and returns their number.
-  mutating func find(_ bytes: inout [UInt8], _ lines: ArraySlice<LineRange>, number: Int, _ writer: inout RecordWriter)
-    -> Int
+  mutating func find(_ bytes: [UInt8], _ lines: ArraySlice<LineRange>, number: Int, _ writer: inout RecordWriter) -> Int
   {
-    guard !entries.isEmpty else { return 0 }
-    let count = bytes.count
-    return writer.append(lines) { ranges, records in
-      strip_framing(&cache, entries, entries.count, rows, &bytes, count, ranges, lines.count, Int64(number), records)
-    }
+    guard framings.count > 0 else { return 0 }
+    return writer.append(upTo: lines.count) { framings.write(lines.span, of: bytes.span, number: number, to: &$0) }
   }
 
   /// Adds a line's framing, in which any digits may change except those of the date, the zone and the names.
@@ -41,31 +31,35 @@ struct FramingCache: Sendable {
     // Compose moves the bar when a longer name appears, and old entries could then match table rows.
     let isCompose = found.framing == .compose || found.framing == .composeTimestamps
     let width = isCompose ? (found.time.isEmpty ? found.payload : found.time).lowerBound - line.lowerBound : 0
-    if width > composeWidth || refused == Self.most * 64 { self = FramingCache(composeWidth: max(width, composeWidth)) }
-    guard entries.count < Self.most else { return refused += 1 }
-    var pattern: [UInt8] = []
+    if width > composeWidth || refused == KnownFramings.most * 64 {
+      self = FramingCache(composeWidth: max(width, composeWidth))
+    }
+    guard framings.count < KnownFramings.most else { return refused += 1 }
+    var pattern: [KnownFramings.Row] = []
     for part in [prefix, suffix] {
       for row in stride(from: part.lowerBound, to: part.upperBound, by: 16) {
-        let start = pattern.count
-        pattern += repeatElement(.max, count: 32)
+        var bytesOfRow = KnownFramings.Row()
         for place in row..<min(row + 16, part.upperBound) {
           let isFixed =
             found.time ~= place && !clock.contains(place) || found.name ~= place || found.identifier ~= place
           let varies = bytes[place].isDigit && !isFixed
-          (pattern[start + place - row], pattern[start + place - row + 16]) = varies ? (0x30, 9) : (bytes[place], 0)
+          if varies {
+            bytesOfRow.expectDigit(at: place - row)
+          } else {
+            bytesOfRow.expect(bytes[place], at: place - row)
+          }
         }
+        pattern.append(bytesOfRow)
       }
     }
     guard known.insert(pattern).inserted else { return }
-    var entry = cached_framing()
-    (entry.row, entry.prefix, entry.suffix) = (UInt32(rows.count), UInt32(prefix.count), UInt32(suffix.count))
-    entry.text = UInt32(found.payload.lowerBound - line.lowerBound)
-    entry.clock = Int32(clamping: clock.lowerBound - (clock.lowerBound < end ? line.lowerBound : line.upperBound))
-    (entry.source, entry.program, entry.midnight) = (Int32(writer.source.index), writer.program, line_time(midnight))
-    entries.append(entry)
-    rows += pattern.withUnsafeBytes { Array($0.bindMemory(to: framing_row.self)) }
+    var entry = KnownFramings.Entry()
+    (entry.prefix, entry.suffix, entry.text) = (prefix.count, suffix.count, found.payload.lowerBound - line.lowerBound)
+    entry.clock = clock.lowerBound - (clock.lowerBound < end ? line.lowerBound : line.upperBound)
+    (entry.source, entry.program, entry.midnight) = (Int32(writer.source.index), writer.program, LineTime(midnight))
+    let name = prefix.contains(found.name.lowerBound) ? min(found.name.lowerBound - line.lowerBound, 48) : 0
+    framings.add(entry, rows: pattern, name: name)
     writers.append((found.framing, writer))
-    cache.name = prefix.contains(found.name.lowerBound) ? UInt32(min(found.name.lowerBound - line.lowerBound, 48)) : 0
   }
 }
 

@@ -1,5 +1,3 @@
-import CByteScan
-
 struct LineBlock: Sendable {
   var bytes: [UInt8] = []
   var filled = 0
@@ -37,7 +35,7 @@ struct LineBlock: Sendable {
   @inline(__always) private mutating func shortenLines(_ edit: (inout [UInt8], Range<Int>) -> Int) {
     for position in lines.indices {
       let end = edit(&bytes, lines[position].range)
-      // C code reads a line in place only if a line feed follows it.
+      // A row of a table is read in place only if a line feed follows each of its lines.
       if end < lines[position].end { bytes[end] = 0x0A }
       lines[position].end = UInt32(end)
       // `less` returns the cursor before it prints the first line.

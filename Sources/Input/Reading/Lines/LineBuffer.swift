@@ -1,9 +1,3 @@
-import CByteScan
-
-typealias LineRange = line_range
-
-extension LineRange { var range: Range<Int> { Int(start)..<Int(end) } }
-
 /// Splits bytes into lines, and carries an unfinished line over to the next block.
 ///
 /// Bytes beyond `longestLine` are dropped while they are read, so that memory stays bounded.
@@ -20,7 +14,7 @@ struct LineBuffer: Sendable {
   private var filled = 0
   private var lines: [LineRange] = []
   /// Where the search for line feeds continues.
-  private var scan = line_scan()
+  private var scan = LineScan()
   private var isDropping = false
   private var blockSize = firstBlockSize
   /// An old block for reuse, which saves an allocation.
@@ -51,23 +45,23 @@ struct LineBuffer: Sendable {
   }
 
   mutating func finish() {
-    if filled > scan.line_start {
-      lines.append(LineRange(start: UInt32(clamping: scan.line_start), end: UInt32(clamping: filled)))
+    if filled > scan.lineStart {
+      lines.append(LineRange(start: UInt32(clamping: scan.lineStart), end: UInt32(clamping: filled)))
     }
     isDropping = false
-    (scan.scanned, scan.line_start) = (filled, filled)
+    (scan.scanned, scan.lineStart) = (filled, filled)
   }
 
   /// Unless `isDue`, it waits for a full sample.
   mutating func take(isDue: Bool) -> LineBlock? {
     let isEnough = lines.count >= Self.sampleLines || filled >= Self.sampleBytes
     guard !lines.isEmpty, isEnough || isDue else { return nil }
-    let block = LineBlock(bytes: bytes, filled: filled, lines: lines, hasControls: scan.has_controls)
-    bytes = Array(bytes[scan.line_start..<filled])
+    let block = LineBlock(bytes: bytes, filled: filled, lines: lines, hasControls: scan.hasControls)
+    bytes = Array(bytes[scan.lineStart..<filled])
     filled = bytes.count
     lines = []
     // The unfinished line is scanned again for control characters.
-    scan = line_scan()
+    scan = LineScan()
     findLines()
     return block
   }
@@ -78,7 +72,7 @@ struct LineBuffer: Sendable {
       // The kernel copies faster to the start of a cache line.
       let gap = filled == 0 ? 0 : spare.withUnsafeBytes { -(Int(bitPattern: $0.baseAddress) + filled) & 63 }
       spare.replaceSubrange(gap..<gap + filled, with: bytes[..<filled])
-      (filled, scan.scanned, scan.line_start) = (filled + gap, scan.scanned + gap, scan.line_start + gap)
+      (filled, scan.scanned, scan.lineStart) = (filled + gap, scan.scanned + gap, scan.lineStart + gap)
       swap(&bytes, &spare)
       spare = []
     }
@@ -91,19 +85,15 @@ struct LineBuffer: Sendable {
     filled += count
     if isDropping { dropRest(of: from) }
     findLines()
-    guard filled - scan.line_start > Self.longestLine else { return }
-    filled = scan.line_start + Self.longestLine
+    guard filled - scan.lineStart > Self.longestLine else { return }
+    filled = scan.lineStart + Self.longestLine
     scan.scanned = min(scan.scanned, filled)
     isDropping = true
   }
 
   private mutating func findLines() {
-    let (bytes, filled) = (bytes, filled)
-    while scan.scanned < filled, filled < Int(UInt32.max) {
-      lines.append(addingCapacity: (filled - scan.scanned) / 64 + 128) { room in
-        room.withUnsafeMutableBufferPointer { $1 = byte_scan_lines(bytes, filled, &scan, $0.baseAddress, $0.count) }
-      }
-    }
+    let bytes = bytes
+    if filled < Int(UInt32.max) { scan.findLines(in: bytes.span, upTo: filled, appendingTo: &lines) }
   }
 
   private mutating func dropRest(of from: Int) {

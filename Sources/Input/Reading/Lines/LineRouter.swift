@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 
 /// Assigns each line to a source and removes its framing.
@@ -53,7 +52,7 @@ struct LineRouter: Sendable {
     let lines = block.lines
     var next = 0
     while next < lines.count {
-      let cached = takeCached(&block.bytes, lines[next...], &table)
+      let cached = takeCached(block.bytes, lines[next...], &table)
       next += cached
       number += cached
       guard next < lines.count else { return }
@@ -64,7 +63,7 @@ struct LineRouter: Sendable {
   }
 
   /// The fast path for leading lines with a cached framing or none; returns their number.
-  private mutating func takeCached(_ bytes: inout [UInt8], _ lines: ArraySlice<LineRange>, _ table: inout SourceTable)
+  private mutating func takeCached(_ bytes: [UInt8], _ lines: ArraySlice<LineRange>, _ table: inout SourceTable)
     -> Int
   {
     // The fast path knows nothing of headings, pasted text and records that span lines.
@@ -75,10 +74,11 @@ struct LineRouter: Sendable {
     if line.start == line.end {
       return takePlain(bytes, lines.prefix { $0.start == $0.end }, opening: "", &table)
     }
-    let framed = cache.find(&bytes, lines, number: number, &writer)
+    let framed = cache.find(bytes, lines, number: number, &writer)
     if framed > 0 { (framer.current, last) = (cache.latest.framing, cache.latest.origin) }
     let opening: StaticString? = isTable && number > 1 ? "" : isJSONLog ? Self.jsonOpening : nil
-    guard framed == 0, framer.current == .plain, opening != nil || is_plain_line(bytes, line) else { return framed }
+    guard framed == 0, framer.current == .plain, opening != nil || PlainLines.isPlain(bytes.span.extracting(line.range))
+    else { return framed }
     return takePlain(bytes, lines, opening: opening, &table)
   }
 
@@ -91,18 +91,9 @@ struct LineRouter: Sendable {
   ) -> Int {
     let (origin, number) = (section ?? inputOrigin(.plain, &table), number + 1)
     if lines.contains(where: { $0.start < $0.end }) { blocks.addRecord(of: origin.source, to: &table) }
-    return writer.append(lines) { ranges, records in
-      plain_lines(
-        Int32(origin.source.index),
-        origin.program,
-        bytes,
-        ranges,
-        lines.count,
-        Int64(number),
-        opening?.utf8Start,
-        opening?.utf8CodeUnitCount ?? 0,
-        records
-      )
+    let first = LineRecord(start: 0, length: 0, source: origin.source, number: number, program: origin.program)
+    return writer.append(upTo: lines.count) {
+      PlainLines.write(lines.span, of: bytes.span, opening: opening, like: first, to: &$0)
     }
   }
 
@@ -184,8 +175,7 @@ struct LineRouter: Sendable {
         route(bytes, whole, &table)
         continue
       }
-      let range = LineRange(start: UInt32(whole.text.lowerBound), end: UInt32(whole.text.upperBound))
-      let isPlain = framer.current == .plain && is_plain_line(text.bytes, range)
+      let isPlain = framer.current == .plain && PlainLines.isPlain(bytes.extracting(whole.text))
       var found =
         (isPlain ? nil : framer.recognise(bytes, whole.text)) ?? FramedLine(framing: .plain, payload: whole.text)
       found.outer = found.outer ?? line.time

@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 
 /// `program` is an index, or -1.
@@ -19,8 +18,6 @@ struct WholeLine {
 
 /// Collects the records of a batch; payloads that are joined or decoded go to an arena after the batch's bytes.
 struct RecordWriter: Sendable {
-  typealias BulkWriter = (UnsafePointer<LineRange>?, UnsafeMutablePointer<LineRecord>?) -> Int
-
   /// The beginning of a record that the container runtime has split.
   private struct Part {
     var origin: LineOrigin
@@ -48,16 +45,11 @@ struct RecordWriter: Sendable {
     self.arenaStart = arenaStart
   }
 
-  /// `write` gets the lines and room for a record of each, and returns how many it wrote.
-  mutating func append(_ ranges: ArraySlice<LineRange>, _ write: BulkWriter) -> Int {
-    var written = 0
-    lines.append(addingCapacity: ranges.count) { room in
-      room.withUnsafeMutableBufferPointer { room, initialized in
-        written = ranges.withUnsafeBufferPointer { write($0.baseAddress, room.baseAddress) }
-        initialized = written
-      }
-    }
-    return written
+  /// Returns the number of records that `write` has added.
+  mutating func append(upTo count: Int, _ write: (inout OutputSpan<LineRecord>) -> Void) -> Int {
+    let earlier = lines.count
+    lines.append(addingCapacity: count, initializingWith: write)
+    return lines.count - earlier
   }
 
   /// Joins the line with earlier parts of its record.
@@ -106,7 +98,7 @@ struct RecordWriter: Sendable {
   private static func record(_ payload: Range<Int>, _ origin: LineOrigin, _ number: Int, _ outer: Stamp?) -> LineRecord
   {
     var record = LineRecord(start: payload.lowerBound, length: payload.count, source: origin.source, number: number)
-    (record.outer, record.program) = (line_time(outer), origin.program)
+    (record.outer, record.program) = (LineTime(outer), origin.program)
     return record
   }
 }

@@ -1,4 +1,3 @@
-import CByteScan
 import Model
 
 /// Makes remarks of one source's lines that tell of trouble without an event, and ties each reason to its record.
@@ -50,14 +49,14 @@ struct RemarkReader {
     // Only a journal names the program of each line.
     let name = Stamp(line.reading.outer) == nil ? -1 : line.program
     guard found.head < 0 else {
-      scope = program_scope(Int32(found.component))
+      scope = SignScope.program(Int32(found.component))
       isInTraceback = false
       // A level alone, with one blank, may be any program's.
-      if found.stamp == nil, found.processID == nil, !found.isClaimed, !is_relayed(line.text, found.text.start) {
-        scope |= named >= 0 ? program_scope(Int32(named)) : shown == 0 ? SCOPE_PROGRAMS : shown
+      if found.stamp == nil, found.processID == nil, !found.isClaimed, !line.text.isRelayed(message: found.text) {
+        scope |= named >= 0 ? SignScope.program(Int32(named)) : shown == 0 ? SignScope.programs : shown
       }
       if shown & scope != scope || name >= 0, recognizer.role(of: found.component).isOfCluster {
-        shown |= program_scope(Int32(found.component))
+        shown |= SignScope.program(Int32(found.component))
         names.insert(name)
       }
       if record?.component == found.component, found.level >= 0 {
@@ -69,7 +68,7 @@ struct RemarkReader {
     }
     let writers =
       named >= 0
-      ? program_scope(Int32(named)) : shown == 0 ? SCOPE_PROGRAMS : name < 0 || names.contains(name) ? shown : 0
+      ? SignScope.program(Int32(named)) : shown == 0 ? SignScope.programs : name < 0 || names.contains(name) ? shown : 0
     let node = recognizer.matcher.nodeScope
     scope = writers & node == 0 ? writers : writers | node
     guard scope != 0, !line.text.bytes[0].isBlank else { return }
@@ -132,7 +131,7 @@ struct RemarkReader {
   {
     let matcher = recognizer.matcher
     // Only a rule without a program has this bit.
-    let users = matcher.usersMatches(of: found, line, programs: scope | program_scope(.max))
+    let users = matcher.usersMatches(of: found, line, programs: scope | SignScope.program(.max))
     let otherwise = users.isEmpty ? nil : users
     guard scope != 0, !recognizer.hasEvent(found) else { return users.contains { $0.part != .end } ? users : nil }
     if let continuation, let record {
@@ -141,7 +140,7 @@ struct RemarkReader {
     }
     var isNoticed = isError || isException
     if found.head >= 0 {
-      let attention = matcher.attention(to: found)
+      let attention = recognizer.tables.attention(to: found.slot, of: Int32(found.component), level: found.level)
       guard recognizer.level(of: found) != .debug || !recognizer.role(of: found.component).isOfCluster,
         attention.isNoticed || matcher.hasSign(found, line, attention.scope)
       else { return otherwise }

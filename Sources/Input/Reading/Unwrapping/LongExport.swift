@@ -1,12 +1,9 @@
-import CByteScan
 import Model
-import Platform
-import SystemPackage
 
 /// Unwraps an export part by part, and sorts its lines by time through a temporary file.
 final class LongExport {
   private struct Row: BitwiseCopyable {
-    var order: Int64, time: line_time, number: Int, name: Int32, length: Int32
+    var order: Int64, time: LineTime, number: Int, name: Int32, length: Int32
   }
 
   /// The sorted lines of one part.
@@ -20,8 +17,7 @@ final class LongExport {
 
   /// Small enough for the processor's cache.
   static let partSize = 1 << 20
-  private let file: FileDescriptor
-  private var size = 0
+  private let file: SpillFile
   private var wrapping: Wrapping
   private var runs: [Run] = []
   private var names: [String: Int32] = [:]
@@ -32,19 +28,19 @@ final class LongExport {
   private(set) var isWhole = true
 
   init(_ wrapping: Wrapping) throws {
-    (self.wrapping, file) = (wrapping, try TemporaryFile.nameless(in: System.temporaryFolder))
+    (self.wrapping, file) = (wrapping, try SpillFile())
   }
-
-  deinit { try? file.close() }
 
   func add(_ part: ExportCutter.Part, isLast: Bool) throws {
     if wrapping.mayLackWriters {
       wrapping = wrapping.withWriters(of: part.text, after: first ?? [])
       first = first ?? Array(part.text.prefix(16 << 10))
     }
-    guard isLast || !wrapping.mayLackWriters else { return waiting.append((try write(part.text), part.linesBefore)) }
+    guard isLast || !wrapping.mayLackWriters else {
+      return waiting.append((try file.write(part.text), part.linesBefore))
+    }
     for (bytes, lines) in exchange(&waiting, with: []) {
-      try sort(ExportCutter.Part(text: try read(bytes), linesBefore: lines))
+      try sort(ExportCutter.Part(text: try file.read(bytes), linesBefore: lines))
     }
     try sort(part)
     // Of lines with one time, the later one in such a file is the older.
@@ -66,7 +62,7 @@ final class LongExport {
       order = line.time?.time ?? order
       let row = Row(
         order: order,
-        time: line_time(line.time),
+        time: LineTime(line.time),
         number: part.linesBefore + line.number,
         name: line.name < 0 ? -1 : numbers[line.name],
         length: Int32(line.text.count)
@@ -74,7 +70,7 @@ final class LongExport {
       withUnsafeBytes(of: row) { bytes.append(contentsOf: $0) }
       text.bytes.span.append(line.text, to: &bytes)
     }
-    runs.append(Run(rest: try write(bytes), order: start))
+    runs.append(Run(rest: try file.write(bytes), order: start))
   }
 
   /// The next lines in the order of time; nil at the end.
@@ -114,22 +110,9 @@ final class LongExport {
       let row = room < 0 ? nil : run.block.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: run.place, as: Row.self) }
       if let row, Int(row.length) <= room { return row }
       guard case let more = run.rest.prefix(max(32 << 10, Int(row?.length ?? 0))), !more.isEmpty else { return nil }
-      (run.block, run.place, run.rest) = (run.block[run.place...] + (try read(more)), 0, run.rest.dropFirst(more.count))
-    }
-  }
-
-  private func write(_ bytes: [UInt8]) throws -> Range<Int> {
-    size += try bytes.withUnsafeBytes { try file.writeAll($0) }
-    return size - bytes.count..<size
-  }
-
-  private func read(_ range: Range<Int>) throws -> [UInt8] {
-    try [UInt8](unsafeUninitializedCapacity: range.count) { room, count in
-      count = try file.read(
-        fromAbsoluteOffset: Int64(range.lowerBound),
-        into: UnsafeMutableRawBufferPointer(rebasing: UnsafeMutableRawBufferPointer(room)[..<range.count])
+      (run.block, run.place, run.rest) = (
+        run.block[run.place...] + (try file.read(more)), 0, run.rest.dropFirst(more.count)
       )
-      guard count == range.count else { throw Errno.ioError }
     }
   }
 }

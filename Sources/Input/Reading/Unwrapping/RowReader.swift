@@ -152,7 +152,7 @@ extension RowReader {
       if position > feed { feed = bytes.firstIndex(of: 0x0A, from: position, to: bytes.count) }
       // Brackets before an object that opens at the end of its line hold a tag, as in `ok: [pg1] => {`.
       let isTagged = bytes.has("> {", at: feed - 3, end: feed)
-      let list = isTagged ? nil : UInt8(ascii: "[")
+      let list = UInt8(ascii: isTagged ? "{" : "[")
       let start = bytes.firstIndex(of: UInt8(ascii: "{"), or: list, from: position, to: feed)
       let before = (position..<start).filter { bytes[$0] > .blank && !bytes[$0].isOne(of: ",]}") }
       // An object that was cut off must not take the following lines' objects for its own.

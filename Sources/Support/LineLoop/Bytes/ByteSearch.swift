@@ -1,0 +1,160 @@
+import Glibc
+
+#if arch(x86_64)
+  import _Builtin_intrinsics.intel
+#endif
+
+// All unsafe code of this module is in this file. Each function checks its bounds before it reads or writes.
+
+extension Span<UInt8> {
+  /// 0 outside the text, so that a scan for digits, letters or blanks ends there.
+  @inlinable @inline(__always)
+  public subscript(orZero position: Int) -> UInt8 {
+    UInt(bitPattern: position) < UInt(bitPattern: count) ? self[unchecked: position] : 0
+  }
+
+  /// Eight bytes as a little-endian number, with zeros beyond the end.
+  @inlinable @inline(__always)
+  public func word(at position: Int) -> UInt64 {
+    guard position >= 0, position <= count &- 8 else { return lastWord(at: position) }
+    return UInt64(littleEndian: bytes.unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: UInt64.self))
+  }
+
+  /// Four bytes, which must be inside the text.
+  @inline(__always)
+  func halfWord(at position: Int) -> UInt32 {
+    precondition(position >= 0 && position <= count &- 4)
+    return UInt32(littleEndian: bytes.unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: UInt32.self))
+  }
+
+  /// Sixteen bytes, with zeros beyond the end.
+  @inlinable @inline(__always)
+  public func vector(at position: Int) -> SIMD16<UInt8> {
+    guard position >= 0, position <= count &- 16 else {
+      let words = SIMD2<UInt64>(lastWord(at: position).littleEndian, lastWord(at: position &+ 8).littleEndian)
+      return unsafeBitCast(words, to: SIMD16<UInt8>.self)
+    }
+    return bytes.unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: SIMD16<UInt8>.self)
+  }
+
+  /// `end` if there is none.
+  public func firstIndex(of byte: UInt8, from start: Int, to end: Int) -> Int {
+    guard start >= 0, start < end, end <= count else { return end }
+    return withUnsafeBytes { all in
+      guard let base = all.baseAddress, let found = memchr(base + start, Int32(byte), end &- start) else { return end }
+      return base.distance(to: found)
+    }
+  }
+
+  @inline(__always)
+  public func has(_ part: Span<UInt8>, at position: Int) -> Bool {
+    guard position >= 0, part.count <= count &- position else { return false }
+    return withUnsafeBytes { all in
+      part.withUnsafeBytes { wanted in
+        guard let base = all.baseAddress, let first = wanted.baseAddress else { return true }
+        return memcmp(base + position, first, wanted.count) == 0
+      }
+    }
+  }
+
+  @inline(__always)
+  public func has(_ part: StaticString, at position: Int) -> Bool { part.withUTF8Buffer { has($0.span, at: position) } }
+
+  /// Negative if the first text sorts before the other, 0 if they are equal.
+  public func compare(_ one: Range<Int>, _ other: Range<Int>) -> Int {
+    precondition(
+      Swift.min(one.lowerBound, other.lowerBound) >= 0 && Swift.max(one.upperBound, other.upperBound) <= count
+    )
+    let order: Int32 = withUnsafeBytes { all in
+      all.baseAddress.map { memcmp($0 + one.lowerBound, $0 + other.lowerBound, Swift.min(one.count, other.count)) } ?? 0
+    }
+    return order != 0 ? Int(order) : one.count - other.count
+  }
+
+  public func append(_ range: Range<Int>, to target: inout [UInt8]) {
+    extracting(range).withUnsafeBufferPointer { target.append(contentsOf: $0) }
+  }
+}
+
+/// Comparisons that give a bit for each byte. On x86, Swift's own operators often compile to a loop over the lanes.
+extension SIMD16<UInt8> {
+  #if arch(x86_64)
+    @inline(__always) private var register: __m128i { unsafeBitCast(self, to: __m128i.self) }
+
+    @inline(__always)
+    func bits(equalTo other: Self) -> UInt32 {
+      UInt32(truncatingIfNeeded: _mm_movemask_epi8(_mm_cmpeq_epi8(register, other.register)))
+    }
+
+    @inline(__always)
+    func bits(equalTo byte: UInt8) -> UInt32 {
+      bits(equalTo: unsafeBitCast(_mm_set1_epi8(CChar(bitPattern: byte)), to: Self.self))
+    }
+
+    /// Of the bytes whose XOR with `text` is at most `most`.
+    @inline(__always)
+    func bits(near text: Self, within most: Self) -> UInt32 {
+      most.bits(
+        equalTo: unsafeBitCast(_mm_max_epu8(_mm_xor_si128(register, text.register), most.register), to: Self.self)
+      )
+    }
+  #else
+    @inline(__always)
+    func bits(equalTo other: Self) -> UInt32 { Self.bits(of: self .== other) }
+
+    @inline(__always)
+    func bits(equalTo byte: UInt8) -> UInt32 { bits(equalTo: Self(repeating: byte)) }
+
+    /// Of the bytes whose XOR with `text` is at most `most`.
+    @inline(__always)
+    func bits(near text: Self, within most: Self) -> UInt32 { Self.bits(of: (self ^ text) .<= most) }
+
+    @inline(__always)
+    private static func bits(of mask: SIMDMask<SIMD16<Int8>>) -> UInt32 {
+      let halves: SIMD2<UInt64> = unsafeBitCast(mask, to: SIMD2<UInt64>.self)
+      func gathered(_ half: UInt64) -> UInt32 {
+        UInt32(((half.littleEndian & 0x8080_8080_8080_8080) &* 0x2_0408_1020_4081) >> 56)
+      }
+      return gathered(halves[0]) | gathered(halves[1]) << 8
+    }
+  #endif
+}
+
+extension ShortText {
+  /// It is mutating, because Swift would otherwise copy all bytes to give them an address.
+  @inline(__always)
+  mutating func equals(_ text: Span<UInt8>) -> Bool {
+    count == text.count
+      && withUnsafeMutableBytes(of: &bytes) { Span(_unsafeBytes: UnsafeRawBufferPointer($0)).has(text, at: 0) }
+  }
+
+  /// The text must fit.
+  @inline(__always)
+  mutating func assign(_ text: Span<UInt8>) {
+    precondition(text.count <= capacity)
+    count = text.count
+    withUnsafeMutableBytes(of: &bytes) { target in text.withUnsafeBytes { target.copyMemory(from: $0) } }
+  }
+}
+
+extension ParserTables {
+  /// `TableWriter` has written an item of this type at that place.
+  @inlinable @inline(__always)
+  public subscript<Item: BitwiseCopyable>(list: TableList<Item>, index: Int) -> Item {
+    let offset: Int = Int(list.offset) &+ Int(UInt32(truncatingIfNeeded: index)) &* MemoryLayout<Item>.stride
+    precondition(offset &+ MemoryLayout<Item>.size <= size)
+    return words.withUnsafeBytes {
+      $0.baseAddress.unsafelyUnwrapped.loadUnaligned(fromByteOffset: offset, as: Item.self)
+    }
+  }
+
+  /// For a loop over the items, which then needs only one check.
+  @inline(__always)
+  func withItems<Item: BitwiseCopyable, Result>(_ list: TableList<Item>, _ body: (Span<Item>) -> Result) -> Result {
+    precondition(Int(list.offset) &+ list.count &* MemoryLayout<Item>.stride <= size)
+    return words.withUnsafeBytes { all in
+      let first: UnsafeRawPointer = all.baseAddress.unsafelyUnwrapped + Int(list.offset)
+      return body(Span(_unsafeStart: first.assumingMemoryBound(to: Item.self), count: list.count))
+    }
+  }
+}
