@@ -153,7 +153,8 @@ final class BatchReader {
   private func readWhole(_ file: OpenedFile, _ wrapping: Wrapping) -> LineBatch? {
     var text = Array(scanner.buffer.unfinishedHead)
     scanner.buffer = LineBuffer()
-    if fill(&text, to: 4 * LongExport.partSize, from: file) {
+    let isLong = fill(&text, to: 4 * LongExport.partSize, from: file)
+    if isLong {
       // A larger sample shows the columns better than the first block did.
       let known = Wrapping(text.prefix(1 << 20)).flatMap { $0.isLike(wrapping) ? $0 : nil } ?? wrapping
       var cutter = ExportCutter(form: known.form, pending: text)
@@ -162,10 +163,9 @@ final class BatchReader {
         return nil
       }
     }
-    guard !fill(&text, to: Wrapping.largest, from: file) else {
-      let reason = "in this form, no more than \(Wrapping.largest >> 20) MB can be read"
-      diagnostics.append(InputDiagnostic(path: file.path, reason: reason, help: "export a shorter time"))
-      return finish(file)
+    if isLong {
+      guard let whole = readRest(of: file, after: text) else { return finish(file) }
+      text = whole
     }
     let unwrapped = UnwrappedText(text, wrapping)
     if unwrapped == nil { scanner.buffer.append(text) }
@@ -177,6 +177,26 @@ final class BatchReader {
       diagnostics.append(InputDiagnostic(file.path, .slackSnippet))
     }
     return unwrapped.flatMap { scanner.batch(of: $0, into: &table) }
+  }
+
+  /// The text waits in a temporary file until its end shows that it is within the limit; nil if it is not.
+  private func readRest(of file: OpenedFile, after beginning: [UInt8]) -> [UInt8]? {
+    var (reason, help) = (
+      "in this form, no more than \(Wrapping.largest >> 20) MB can be read", "export a shorter time"
+    )
+    do {
+      let spill = try SpillFile()
+      try spill.write(beginning)
+      while spill.size <= Wrapping.largest {
+        guard let block = try? file.stream.next() else { return try spill.read(0..<spill.size) }
+        try spill.write(block)
+        bytesRead += block.count
+      }
+    } catch {
+      (reason, help) = ("it cannot be unpacked (\(error))", "set TMPDIR to a folder with more space")
+    }
+    diagnostics.append(InputDiagnostic(path: file.path, reason: reason, help: help))
+    return nil
   }
 
   private func finish(_ file: OpenedFile) -> LineBatch? {
