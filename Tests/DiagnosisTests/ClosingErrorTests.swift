@@ -6,7 +6,7 @@ import Testing
 
 @Suite("An error that ends the log reaches the first screen")
 struct ClosingErrorTests {
-  /// Each is over, and tells of no trouble that lasts. The first number of a line is its second.
+  /// Each is over, and tells of no trouble that lasts; the first number of a line is its second.
   private static let ordinary: [[(Int, String)]] = [
     [
       (0, "LOG:  fetching timeline history file for timeline 9 from primary server"),

@@ -16,7 +16,7 @@ public struct LineSifter: ~Copyable {
     finder = MessageFinder(tables, patterns: patterns)
   }
 
-  /// Handles the lines from `first` on. `programs` has the component of each program, or -1.
+  /// Handles the lines from `first` on; `programs` has the component of each program, or -1.
   public mutating func run(
     _ lines: Span<LineRecord>,
     of bytes: Span<UInt8>,

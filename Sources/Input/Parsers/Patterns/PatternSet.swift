@@ -20,7 +20,7 @@ public struct PatternSet: ~Copyable {
     UInt32(PCRE2_NO_AUTO_CAPTURE) | UInt32(PCRE2_DUPNAMES) | UInt32(PCRE2_NEVER_UTF)
     | UInt32(PCRE2_NEVER_UCP) | UInt32(PCRE2_NEVER_BACKSLASH_C)
 
-  /// `isNative` enables PCRE2's JIT compiler. Without `isAnchored`, a pattern may match anywhere in a text.
+  /// `isNative` enables PCRE2's JIT compiler; without `isAnchored`, a pattern may match anywhere in a text.
   public init(isNative: Bool = true, isAnchored: Bool = true) {
     (self.isNative, self.isAnchored) = (isNative, isAnchored)
     compileContext = pcre2_compile_context_create_8(nil)

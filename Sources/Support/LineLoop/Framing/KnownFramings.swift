@@ -1,6 +1,6 @@
 /// Removes a framing that an earlier line had, by comparing bytes and reading a time of day.
 public struct KnownFramings: Sendable {
-  /// Sixteen bytes of a framing. A byte matches if XOR with `text` gives at most `most`.
+  /// Sixteen bytes of a framing; a byte matches if XOR with `text` gives at most `most`.
   public struct Row: Hashable, Sendable {
     fileprivate var text = SIMD16<UInt8>(repeating: .max)
     fileprivate var most = SIMD16<UInt8>(repeating: .max)

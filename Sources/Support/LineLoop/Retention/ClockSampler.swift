@@ -95,7 +95,7 @@ public struct ClockSampler: Sendable {
     return isDue
   }
 
-  /// Whether a pause ends here that a grown step would hide. The limit grows past the usual pause, so few readings are added.
+  /// Whether a pause ends here that a grown step would hide; the limit grows past the usual pause, to add few readings.
   private mutating func endsHiddenSilence(_ reading: LineReading) -> Bool {
     guard step > shortestSilence, reading.hasTime, latest.hasTime,
       abs(reading.milliseconds &- latest.milliseconds) >= shortestSilence

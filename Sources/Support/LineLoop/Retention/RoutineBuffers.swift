@@ -55,7 +55,7 @@ public struct RoutineBuffers: Sendable {
     buffers[buffer].add(line, head: head, reading, retention)
   }
 
-  /// Accounts for a line that was not buffered. If it is a disturbance, the evicted lines are told with the buffered ones.
+  /// Accounts for a line that was not buffered; after a disturbance, the evicted lines are told with the buffered ones.
   public mutating func bypass(_ buffer: Int, _ reading: LineReading, _ retention: inout Retention) -> (
     isDisturbing: Bool, folded: EvictedLines?
   ) {
