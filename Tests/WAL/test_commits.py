@@ -105,13 +105,13 @@ class Commits(Failover):
         answer = self.expect("complete", 2, whole_transactions=False)
         self.assertEqual(self.tables(answer), [("postgres", "public.orders", 2, 0, 0)])
 
-    def test_the_busiest_tables_are_listed(self):
+    def test_the_busiest_tables_come_first(self):
         self.old.sql(*(f"CREATE TABLE t{number} (id int)" for number in range(1, 24)))
         self.fail_over()
         self.old.sql(*(f"INSERT INTO t{number} SELECT generate_series(1, {number})" for number in range(1, 24)))
         tables = self.new.ask("tables", changes=self.examine()["changes"])
-        self.assertEqual([table["name"] for table in tables["list"]], [f"public.t{number}" for number in range(23, 3, -1)])
-        self.assertEqual(tables["more"], 3)
+        self.assertEqual([table["name"] for table in tables["list"]], [f"public.t{number}" for number in range(23, 0, -1)])
+        self.assertEqual(tables["more"], 0)
 
     def test_a_name_that_looks_like_a_record(self):
         self.fail_over()

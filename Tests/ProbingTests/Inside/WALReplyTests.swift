@@ -43,6 +43,12 @@ struct WALReplyTests {
     #expect(member.answer.isBusyPrimary == (mayCommit == true))
   }
 
+  @Test func aReportNamesTwentyTables() {
+    var wal = DivergedWAL(member: "pg1", commits: 1)
+    wal.learn(tables: ["list": .array((1...23).map { ["name": .string("t\($0)"), "inserts": .integer(1)] })])
+    #expect(wal.tables.count == 20 && wal.moreTables == 3)
+  }
+
   @Test func namesOfTablesCannotAct() {
     var wal = DivergedWAL(member: "pg1", commits: 1)
     wal.learn(tables: ["list": .array([["name": .string("a\u{1B}[2J<b>`c`"), "inserts": .integer(-1)]])])
