@@ -144,7 +144,7 @@ extension Incident {
     let steps = remediation.filter { step in
       step.urgency != .now && ![.collectMoreLogs, .inspectCluster].contains(step.code) && !plan.covers(step)
     }
-    return Array(steps.prefix(4))
+    return Array(steps.prefix(3))
   }
 }
 
