@@ -74,6 +74,7 @@ struct Post {
       cut(Array(file))
       separateNodes(in: Array(file))
       separateWriters(in: Array(file))
+      noteBlocks(in: Array(file))
     }
     rewrite(&batches)
   }
@@ -146,6 +147,16 @@ struct Post {
         sources.append(source)
       }
       for index in block { lines[index].source = sourceOfWriter[writer] ?? shared }
+    }
+  }
+
+  /// The lines of a source that prose or another writer's block follows end where the author has ended them.
+  private mutating func noteBlocks(in file: [Int]) {
+    var lastSource: SourceID?
+    for index in file where lines[index].part == .record || lines[index].part == .prose {
+      let next: SourceID? = lines[index].part == .record ? lines[index].source : nil
+      if let ended = lastSource, ended != next { sources[ended.index].isBlock = true }
+      lastSource = next
     }
   }
 

@@ -21,7 +21,7 @@ package struct WriteOutage: Hashable, Sendable, Timed {
 
   /// The seconds for which some link was certainly broken, or clients failed.
   package func certainSeconds(in openOutages: OpenOutages) -> Double {
-    let end = window.to.map { earliestEnd(near: $0, in: openOutages.log) } ?? shownUntil(in: openOutages)
+    let end = window.to.map { earliestEnd(near: $0, in: openOutages.tracks) } ?? shownUntil(in: openOutages)
     var parts = breaks.map { part in
       let to = min(part.window.to ?? end, end)
       return min(max(at, part.certainAt), to).milliseconds..<to.milliseconds
@@ -37,10 +37,18 @@ package struct WriteOutage: Hashable, Sendable, Timed {
   }
 
   /// HAProxy's `Server primary/pg2 is UP` without a time may have been written right after the line before it.
-  private func earliestEnd(near end: Instant, in log: IdentifiedLog) -> Instant {
-    let checks: [Occurrence] = log.occurrences.of(.proxyServerUp, in: Window(from: end, to: end))
-    guard let undated = checks.first(where: { !$0.hasTime }) else { return end }
-    return max(at, undated.earliest)
+  private func earliestEnd(near end: Instant, in tracks: ClusterTracks) -> Instant {
+    let checks: [Occurrence] = tracks.log.occurrences.of(.proxyServerUp, in: Window(from: end, to: end))
+    let undated: Instant? = checks.first { !$0.hasTime }?.earliest
+    return max(at, undated ?? earliestPromotion(foundAt: end, in: tracks) ?? end)
+  }
+
+  /// A takeover that only `I am (pg2), the leader with the lock` shows may lie just after its writer's round before.
+  private func earliestPromotion(foundAt end: Instant, in tracks: ClusterTracks) -> Instant? {
+    guard let term = tracks.leadership.terms.last(upTo: end), term.beginning == .implied, term.from == end,
+      let heartbeat = term.began, heartbeat.kind == .agentHeartbeat, let writer = heartbeat.member
+    else { return nil }
+    return tracks.agents[writer]?.lastSign(upTo: end - Slack.stamp)?.at ?? at
   }
 
   /// Up to when an outage without an end is known to have lasted: while clients fail, or a link is seen to stay broken.
