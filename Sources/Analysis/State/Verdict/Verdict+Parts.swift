@@ -37,8 +37,10 @@ extension Report {
           && ($0.deciding == true || $0.severity != .info && ($0.open == true || titled.contains($0.evidence)))
       }
       || findings.contains { $0.severity != .info && $0.over != true && !$0.concernsWholeLog }
+    if hasTrouble { return .problem }
+    guard incidents.isEmpty else { return nil }
     let codes = findings.map(\.code)
-    return hasTrouble ? .problem : codes.contains(.harmlessMessage) && !codes.contains(.openQuestion) ? .harmless : nil
+    return codes.contains(.harmlessMessage) && !codes.contains(.openQuestion) ? .harmless : nil
   }
 }
 

@@ -43,8 +43,10 @@ package struct OpenOutages: Sendable, ReadsConditions {
 
   private func isConfirmed(_ part: LinkBreak) -> Bool {
     guard part.window.to == nil else { return false }
-    // These links log their own return.
-    guard part.link == .server || part.link == .lock else { return true }
+    // These links log their own return, but a line without a time that a search has found may be of any age.
+    guard part.link == .server || part.link == .lock else {
+      return !tracks.coverage.routine.isSearchResult || part.by?.hasTime != false
+    }
     if part.basis == .presumed(.lastLine) { return part.doubt <= Horizon.series }
     let server = tracks.leadership.terms.last.flatMap { tracks.servers[$0.member]?.changes.last?.began }
     // A boot is logged long after the loss that it shows.

@@ -97,17 +97,24 @@ struct UndatedRoutes: Sendable {
     var losses: [Event] = []
     var hasServer: Bool? = true
     var run = 0
-    for line in changes {
+    var checksOfRun: ArraySlice<Event> = changes
+    for (place, line) in zip(changes.indices, changes) {
       let started = starts.partitioningIndex { $0 > line.arrival }
-      if exchange(&run, with: started) != started { hasServer = nil }
+      if exchange(&run, with: started) != started { (hasServer, checksOfRun) = (nil, changes[place...]) }
       if line.kind == .proxyServerUp { hasServer = true }
       guard line.emptiesBackend else { continue }
       let lastSession = served[..<served.partitioningIndex { $0 > line.arrival }].last
-      let hadWorked =
-        hadLeader && line.kind == .proxyServerDown && line.reason == .check
-        || started > 0 && lastSession ?? -1 > starts[started - 1]
-      if exchange(&hasServer, with: false) ?? hadWorked { losses.append(line) }
+      let hadServed: Bool = started > 0 && lastSession ?? -1 > starts[started - 1]
+      let hadPrimary: Bool = hadLeader && line.kind == .proxyServerDown && line.reason == .check
+      let isLoss: Bool = exchange(&hasServer, with: false) ?? (hadPrimary || hadServed)
+      if isLoss, hadServed || !Self.isFailedFirstRound(checksOfRun[...place]) { losses.append(line) }
     }
     return losses
+  }
+
+  /// Whether a proxy took several servers for available, and none of them answered its first check.
+  private static func isFailedFirstRound(_ checks: ArraySlice<Event>) -> Bool {
+    guard let first = checks.first, first.fields.integer(.active) ?? 0 > 0 else { return false }
+    return checks.allSatisfy { $0.kind == .proxyServerDown && !$0.isAnsweredCheck }
   }
 }
