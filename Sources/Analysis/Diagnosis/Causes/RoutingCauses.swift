@@ -134,7 +134,8 @@ extension RootCauseReader {
         }
         let parts = [down[.status], down[.code], down[.error]].compactMap(\.self)
         let answer = parts.isEmpty ? "" : " (\(parts.joined(separator: ", ").prefix(200)))"
-        return isKnownGood
+        let isHeardSince: Bool = member.flatMap(facts.tracks.lastSeen).map { $0 >= down.at } ?? false
+        return isKnownGood && isHeardSince
           ? "The proxy's health check of \(server) failed\(answer) while the server was still running as primary."
           : "The proxy's health check of \(server) failed\(answer); the log does not show why."
       }

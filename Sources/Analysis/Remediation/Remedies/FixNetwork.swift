@@ -222,8 +222,8 @@ enum FixNetwork: RemedyDefinition {
     let summary =
       advice.context.routeLoss == .unanswered
       ? "Find out why Patroni on \(leader) does not answer the proxy's health checks in time: PostgreSQL may hang."
-      : "Find out why the proxy's health checks do not reach \(leader), which accepts writes: check the network, "
-        + "firewall and Patroni's REST API."
+      : "Find out why the proxy's health checks do not reach the leader \(leader): check that it runs, then the "
+        + "network, firewall and Patroni's REST API."
     return Step(
       code: code,
       urgency: .now,

@@ -3,7 +3,7 @@ public import Model
 /// What Patroni's `Lock owner: pg1; I am pg2` on other members shows about the holder of the lock.
 extension ClusterTracks {
   /// When a member last logged something, or must have renewed the lock that others still read as its own.
-  func lastSeen(_ name: String) -> Instant? {
+  package func lastSeen(_ name: String) -> Instant? {
     let own = log.occurrences.last(of: name, where: \.isWrittenByMember)?.at
     return [own, lastRenewal(by: name, upTo: log.lastAt)].compactMap { $0 }.max()
   }
