@@ -107,12 +107,20 @@ extension LeadWitnesses {
     }
     // A member that streams the new timeline at once, without a start, was a standby.
     let atOnce = Window(from: line.at, to: line.at + Slack.step)
-    let listed = occurrences.of(.clusterMemberListed).compactMap(\.member).distinct.filter { member in
+    // A table does not show who led before, so it only names the predecessor of a member that was a running standby.
+    let rows: [Occurrence] = mayBeRestartedPrimary(before: line) ? [] : occurrences.of(.clusterMemberListed)
+    let listed = rows.compactMap(\.member).distinct.filter { member in
       occurrences.first(.replicationStreaming, member: member, in: atOnce).map { hasStarted(member, before: $0) }
         ?? true
     }
     return [crashed, started, listed].firstNonNil { $0.distinct.filter { $0 != line.member }.only }
       ?? Unnamed.formerPrimary
+  }
+
+  /// Patroni logs `starting as a secondary` for a primary, too, and promotes it again if the lock is free.
+  private func mayBeRestartedPrimary(before line: Occurrence) -> Bool {
+    guard let member = line.member, !hasReplicated(member, before: line) else { return false }
+    return occurrences.contains(.serverStartRequested, member: member, in: .upTo(line.at))
   }
 
   /// The server that a proxy marks DOWN in its write backend after another member took the lock.
