@@ -192,7 +192,7 @@ private struct ClientOutageFinder {
     let toleratedPause = max(rhythm * 1.8, rhythm + 0.8)
     var result: [ClientOutage] = []
     let before = good.first.map { bad.before(index: $0.index) } ?? bad[...]
-    if good.isEmpty, coverage.routine.isSearchResult { return runs(of: operation, bad, rhythm: rhythm, before: nil) }
+    if good.isEmpty, coverage.routine.areThinned { return runs(of: operation, bad, rhythm: rhythm, before: nil) }
     if let last = before.last {
       var outage = ClientOutage(operation: operation, failures: Array(before), rhythm: rhythm, isCertain: true)
       outage.firstGood = good.first

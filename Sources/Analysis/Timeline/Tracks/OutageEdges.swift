@@ -11,7 +11,7 @@ struct OutageEdges {
   init(_ occurrences: Occurrences, successes: [Occurrence], coverage: LogCoverage) {
     (self.occurrences, cuts) = (occurrences, coverage.cuts)
     guard successes.count <= 64, let (first, last) = successes.compactMap({ $0.integer(.rowID) }).minAndMax(),
-      last - first > successes.count * 4
+      last - first > successes.count * 4 || coverage.routine.areThinned
     else { return }
     let attempts = occurrences.of(.clientWriteSucceeded, .clientWriteFailed, .clientConnectFailed)
     loneWrites = Set(attempts.split(whereSeparator: \.kind.isClientFailure).compactMap(\.only?.index))

@@ -47,6 +47,9 @@ struct RoutineLines: Sendable {
     breaksInPace = isExcerpt ? [] : all.filter { $0.kept > 0 }.map(\.skipped)
   }
 
+  /// Whether routine lines of some program were left out, so that a client's successes may be missing, too.
+  var areThinned: Bool { isSearchResult || isSelection || !withoutRounds.isEmpty }
+
   /// Why all sources are silent in a time; nil if no Patroni would have logged in it.
   func interruption(during silence: LogCoverage.Period, hearings: [Hearing]) -> LogCoverage.Interruption? {
     if steady.isEmpty {
