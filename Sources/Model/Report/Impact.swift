@@ -129,16 +129,23 @@ public struct ImpactWindow: Codable, Hashable, Sendable {
   }
 
   /// Whether a gap in all logs hides the end, so that `to` is only the last sign of the outage.
-  public var isEndVague: Bool { !isInferred && (maximum ?? 0) - (duration ?? .infinity) >= 60 }
+  public var isEndVague: Bool { !isInferred && hasGapAtEnd }
 
   /// Whether clients may have been without service for longer than `statedDuration`.
   public var isLowerBound: Bool { maximum == nil || isEndVague || isInferred }
 
-  /// Whether no client shows its edges, and its bounds differ by more than times in whole seconds explain.
+  /// Whether its bounds are too far apart for one figure: no client shows its edges, or one that logs only seldom.
   private var isInferred: Bool {
-    guard observedBy != .client, let minimum, let maximum else { return false }
-    return maximum - minimum > 2.001
+    guard let minimum, let maximum else { return false }
+    // Times in whole seconds explain a difference of 2 s.
+    guard observedBy == .client else { return maximum - minimum > 2.001 }
+    return !hasGapAtEnd && maximum - minimum > Self.widestExactBounds
   }
+
+  private var hasGapAtEnd: Bool { (maximum ?? 0) - (duration ?? .infinity) >= 60 }
+
+  /// The bounds of a client that logs every 5 s are this far apart, in seconds.
+  private static let widestExactBounds: Double = 12
 
   /// The length that reports print: the proven minimum, unless both edges are known.
   public var statedDuration: Double? { duration.map { isLowerBound ? minimum ?? $0 : $0 } }
