@@ -33,6 +33,9 @@ extension FindingDetectors {
   /// What the member says about itself: the most specific reason, else that it gives none.
   private func ownRefusal(of member: String) -> Refusal? {
     guard let refused = facts.episode(.declinedElection, of: member)?.unless(.waiting, .lostRace) else { return nil }
+    // `Wal position of pg1 is ahead of my wal position`: the old primary was back by then, and the wait was over.
+    let yields: Episode? = facts.oldPrimary.flatMap { refused.because(.peerAhead, .primaryAlive)?.about($0) }
+    if yields != nil, facts.milestones.writableAt != nil { return nil }
     for reason in Self.relevant {
       if let line = refused.because(reason)?.first { return (member, words(of: member, line), line) }
     }

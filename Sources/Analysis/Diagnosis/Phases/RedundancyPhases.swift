@@ -28,7 +28,9 @@ extension PhaseReader {
     let from = facts.change?.faultAt ?? facts.draft.disturbances.first { $0.member == lost.first }?.start ?? facts.start
     let restored = facts.milestones.redundancyRestoredAt
     let to = edge(at: restored, .following)
-    return phase(.redundancyLost, member: lost.first, from: .init(from), to: to) {
+    // After a takeover in return, the member that was lost first is the leader.
+    let member: String? = lost.first { $0 != facts.newPrimary } ?? lost.first
+    return phase(.redundancyLost, member: member, from: .init(from), to: to) {
       "\(lost.isEmpty ? "The standby" : lost.joined(separator: ", ")) did not replicate."
     }
   }

@@ -82,7 +82,7 @@ extension Ticket {
       let table = report.incidentTableWithCauses(most: maxTicketIncidents)
       add(Section(title: report.overview.title, importance: .causes, blocks: [.table(table)]), level: 2)
     }
-    add(Markup.emphasised(Markup.prose((summary.note.map { $0 + " " } ?? "") + "Times are \(zoneName).")))
+    add(Markup.emphasised(Markup.prose("Times are \(zoneName)." + (summary.note.map { " " + $0 } ?? ""))))
   }
 
   fileprivate static func text(of report: Report, isShort: Bool) -> String {

@@ -115,7 +115,7 @@ package struct ClusterStory {
   private static func clients(in impact: Impact) -> String {
     if let failed = impact.failedWrites, failed > 0, !impact.isPlain { return "\(countText(failed, "write")) failed." }
     guard impact.writeOutages.contains(where: { $0.to != nil && $0.observedBy != .client }) else { return "" }
-    return "No client's line with a time shows this outage. For clients, it may have lasted longer."
+    return "No client's log shows when writes stopped and resumed. For clients, the outage may have lasted longer."
   }
 
   /// Beside incidents, only a landmark without a time can be part of one of them.
