@@ -216,6 +216,17 @@ struct AnswerTests {
     )
   }
 
+  @Test func hungLeaderIsRepairedBeforeItsOnlyStandbyIsStarted() throws {
+    var stack = AnsweringStack()
+    stack.halt("pg2")
+    var silent = PatroniAnswers(place: Place(host: "pg1", port: 8008), givenName: "pg1")
+    silent.unanswered = Unanswered(.silent, "no answer")
+    stack.answers.members[0].agent = silent
+    let steps = try stack.report().steps.filter { $0.urgency == .now }
+    #expect(steps.map(\.code) == [.restartPatroni, .restartMember], "\(steps.map(\.summary))")
+    #expect(steps.map(\.member) == ["pg1", "pg2"])
+  }
+
   @Test func etcdctlGetsPatronisCertificates() throws {
     var stack = AnsweringStack()
     for index in 0...2 { stack.answers.stores[index].health = .full }

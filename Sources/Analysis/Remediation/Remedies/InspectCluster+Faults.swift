@@ -12,7 +12,7 @@ extension InspectCluster {
     switch fault.kind {
     case .refusal(.commitsWait) where advice.faults.count == 1:
       return answer(to: .synchronousStandby, in: advice).map(step)
-    case .silentAgent where member.condition == .leader:
+    case .silentAgent where member.condition == .leader && RestartPatroni.restart(after: fault, in: advice) == nil:
       let summary =
         "Watch \(member.name): if its Patroni goes on hanging, a replica takes over. Then stop \(member.name) at once, "
         + "or there are two primaries."

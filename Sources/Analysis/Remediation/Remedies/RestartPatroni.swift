@@ -47,11 +47,15 @@ enum RestartPatroni: RemedyDefinition {
     return step
   }
 
-  /// Only on a replica that streams, where a restart loses nothing.
-  private static func restart(after fault: Fault, in advice: Advice) -> Step? {
+  /// Only where a restart loses nothing: on a replica that streams, or on a leader that no replica can replace.
+  ///
+  /// A stopped member that is started beside such a leader would take the free lock, and be a second primary.
+  static func restart(after fault: Fault, in advice: Advice) -> Step? {
     guard case .silentAgent = fault.kind, let member = fault.member.map(advice.context.member),
-      member.condition == .streaming, advice.context.present?.member(member.name)?.patroni.isNew == false
+      advice.context.present?.member(member.name)?.patroni.isNew == false
     else { return nil }
+    let isAlone: Bool = advice.context.members.allSatisfy { $0.name == member.name || $0.isAway }
+    guard member.condition == .streaming || member.condition == .leader && isAlone else { return nil }
     let risk = "This ends all sessions on \(member.name)."
     return step(
       "Restart Patroni on \(member.name).",
