@@ -31,6 +31,7 @@ struct IncidentAnalyst: Sendable {
   private func ownIncident(followedBy sequel: LaterTracks?) -> Incident {
     var impact = ImpactReader(facts: facts).impact(present: options.present)
     impact.lostWrites.learn(from: options.present, and: options.countedLosses, about: facts)
+    impact.lostWrites.allowForReturn(about: facts)
     impact.lostWrites.why = LossReason(facts: facts, lost: impact.lostWrites).why
     let findings = FindingDetectors(facts: facts, lostWrites: impact.lostWrites).findings()
     let accounts = OutageAccounts(facts: facts, findings: findings, values: values, longest: impact.writeOutage)
