@@ -27,9 +27,30 @@ struct LiteralTests {
       let expected = literals.indices.filter { has(literals[$0], in: line) }.reduce(0) {
         $0 | 1 << LiteralSearch.Groups($1)
       }
-      let found = search.groups(in: line.span)
+      let found = search.hits(in: line.span).groups
       #expect(found == expected, "\(String(decoding: line, as: UTF8.self))")
     }
+  }
+
+  @Test("A pattern that is tried at its literal first finds the same traits", arguments: 0..<5)
+  func traits(seed: Int) {
+    let definitions = BundledParserTests.catalogue.traits
+    var finder = TraitFinder(definitions)
+    var dice = SeededGenerator(seed: UInt64(seed))
+    let parts = definitions.flatMap { $0.contains + $0.examples } + ["21:57:31", "0", "not", "Value"]
+    var found = 0
+    for _ in 0..<300 {
+      let words = (0..<Int.random(in: 1...3, using: &dice)).compactMap { _ in parts.randomElement(using: &dice) }
+      let line = Array(words.joined(separator: Bool.random(using: &dice) ? " " : "").utf8)
+      let hits = finder.hits(in: line.span)
+      for trait in Trait.allCases {
+        let expected = finder.range(of: trait, in: line.span, among: hits.groups) != nil
+        let has = finder.has(trait, in: line.span, hits: hits)
+        #expect(has == expected, "\(trait) in \(String(decoding: line, as: UTF8.self))")
+        found += has ? 1 : 0
+      }
+    }
+    #expect(found > 100)
   }
 
   @Test("No example of a message with an event is passed over")
@@ -42,10 +63,10 @@ struct LiteralTests {
     var passedOver: [String] = []
     for line in lines {
       let padded = OwnedText(line.utf8)
-      let (_, isPlain) = literals.search(padded.text) {
+      let (_, need) = literals.search(padded.text) {
         recognizer.mayHaveMessage(of: $0, padded.text, &source)
       }
-      if isPlain, case let found = recognizer.recognize(padded.text, &source, named: -1),
+      if need == .nothing, case let found = recognizer.recognize(padded.text, &source, named: -1),
         recognizer.hasEvent(found)
       {
         passedOver.append(line)

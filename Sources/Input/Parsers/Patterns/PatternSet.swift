@@ -16,6 +16,8 @@ public struct PatternSet: ~Copyable {
   private let isAnchored: Bool
 
   private static let maximumCaptures = 32
+  /// `PCRE2_UNSET`, a macro that Swift cannot import.
+  private static let unset: Int = ~0
   private static let options =
     UInt32(PCRE2_NO_AUTO_CAPTURE) | UInt32(PCRE2_DUPNAMES) | UInt32(PCRE2_NEVER_UTF)
     | UInt32(PCRE2_NEVER_UCP) | UInt32(PCRE2_NEVER_BACKSLASH_C)
@@ -56,14 +58,27 @@ public struct PatternSet: ~Copyable {
     return status >= 0 ? .matched : status == PCRE2_ERROR_NOMATCH ? .unmatched : .exhausted
   }
 
+  /// Whether a pattern without an anchor matches anywhere; the positions from `guess` on are tried first.
+  public mutating func occurs(_ index: Int, in text: Span<UInt8>, guess: Int) -> Bool {
+    guard let code = codes[index] ?? (try? code(index)) else { return false }
+    let start: Int = isAnchored || !text.indices.contains(guess) ? 0 : guess
+    if status(of: code, text, from: start) >= 0 { return true }
+    guard start > 0 else { return false }
+    pcre2_set_offset_limit_8(matchContext, start - 1)
+    defer { pcre2_set_offset_limit_8(matchContext, Self.unset) }
+    return status(of: code, text) >= 0
+  }
+
   /// PCRE2's result code, which is negative without a match.
   @inline(__always)
-  borrowing func status(of code: OpaquePointer, _ text: Span<UInt8>, _ options: UInt32 = 0) -> Int32 {
+  borrowing func status(of code: OpaquePointer, _ text: Span<UInt8>, _ options: UInt32 = 0, from start: Int = 0)
+    -> Int32
+  {
     let (data, context) = (matchData, matchContext)
     return text.withUnsafeBufferPointer { bytes in
-      let status = pcre2_jit_match_8(code, bytes.baseAddress, bytes.count, 0, options, data, context)
+      let status = pcre2_jit_match_8(code, bytes.baseAddress, bytes.count, start, options, data, context)
       guard status == PCRE2_ERROR_JIT_BADOPTION else { return status }
-      return pcre2_match_8(code, bytes.baseAddress, bytes.count, 0, options, data, context)
+      return pcre2_match_8(code, bytes.baseAddress, bytes.count, start, options, data, context)
     }
   }
 
@@ -110,7 +125,9 @@ public struct PatternSet: ~Copyable {
     if let code = codes[index] { return code }
     var status: Int32 = 0
     var offset = 0
-    let (context, options) = (compileContext, Self.options | (isAnchored ? PCRE2_ANCHORED : 0))
+    let (context, options) = (
+      compileContext, Self.options | (isAnchored ? PCRE2_ANCHORED : UInt32(PCRE2_USE_OFFSET_LIMIT))
+    )
     let code = sources[index].withUTF8 { text in
       pcre2_compile_8(text.baseAddress, text.count, options, &status, &offset, context)
     }

@@ -16,6 +16,7 @@ struct LineCursor {
     return true
   }
 
+  @inline(__always)
   mutating func skip(_ text: StaticString, _ bytes: Span<UInt8>) -> Bool {
     guard bytes.has(text, at: at, end: end) else { return false }
     at += text.utf8CodeUnitCount

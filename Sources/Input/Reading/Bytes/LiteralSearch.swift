@@ -8,6 +8,23 @@ struct LiteralSearch {
   /// A bit for each group of literals.
   typealias Groups = UInt128
 
+  /// The literals that a text has.
+  struct Hits {
+    var groups: Groups = 0
+    private var starts = InlineArray<32, UInt8>(repeating: 0)
+
+    fileprivate mutating func add(_ group: Groups, at start: Int) {
+      groups |= group
+      if case let place = group.trailingZeroBitCount, place < starts.count { starts[place] = UInt8(clamping: start) }
+    }
+
+    /// Where the first literal of a group begins, or an earlier position.
+    func start(of group: Groups) -> Int {
+      let place: Int = group.trailingZeroBitCount
+      return place < starts.count ? Int(starts[place]) : 0
+    }
+  }
+
   private struct Literal {
     /// Four of its bytes, folded; three for the shortest.
     let key: UInt32
@@ -24,10 +41,7 @@ struct LiteralSearch {
   /// Where each bucket begins in `literals`, and where the last one ends.
   private var starts: [Int] = []
   private var filter = KeyFilter()
-  /// Capitals become small letters, and all other ASCII characters but digits become a blank.
-  private let folding: [UInt8] = (0...255).map { (byte: UInt8) in
-    byte.isLetter ? byte | 0x20 : byte.isDigit || byte >= 0x80 ? byte : .blank
-  }
+  private let folding: [UInt8] = (0...255).map(Self.folded)
 
   private static let keyLength: Int = 4
   private static var bucketBits: Int { 10 }
@@ -52,16 +66,18 @@ struct LiteralSearch {
   }
 
   /// The groups of which the text has a literal.
-  func groups(in text: Span<UInt8>) -> Groups {
-    var found: Groups = 0
+  func hits(in text: Span<UInt8>) -> Hits {
+    var hits = Hits()
     var (key, position): (UInt32, Int) = (0x2020_2020, 0)
     while case let end = nextKey(&key, in: text, from: position), end < text.count {
-      found |= groups(withKey: key, endingAt: end, in: text)
+      addLiterals(withKey: key, endingAt: end, in: text, to: &hits)
       position = end + 1
     }
     key = key << 8 | UInt32(UInt8.blank)
-    guard KeyFilter.mayContain(UInt64(key), in: filter.words.span) else { return found }
-    return found | groups(withKey: key, endingAt: text.count, in: text)
+    if KeyFilter.mayContain(UInt64(key), in: filter.words.span) {
+      addLiterals(withKey: key, endingAt: text.count, in: text, to: &hits)
+    }
+    return hits
   }
 
   /// Where the next four bytes end that may be a key; a function of its own, so that its loop stays in registers.
@@ -80,26 +96,32 @@ struct LiteralSearch {
     return position
   }
 
-  private func groups(withKey key: UInt32, endingAt keyEnd: Int, in text: Span<UInt8>) -> Groups {
-    var found: Groups = 0
+  @inline(__always)
+  private func addLiterals(withKey key: UInt32, endingAt keyEnd: Int, in text: Span<UInt8>, to hits: inout Hits) {
     let bucket: Int = Self.bucket(of: key)
-    let literals: Span<Literal> = literals.span
-    for index in starts[bucket]..<starts[bucket + 1]
-    where literals[index].key == key || literals[index].key == key & 0xFF_FFFF {
-      let literal: Literal = literals[index]
-      if has(literal, at: keyEnd - literal.keyEnd, in: text) { found |= literal.group }
+    let (literals, starts): (Span<Literal>, Span<Int>) = (literals.span, starts.span)
+    for index in starts[bucket]..<starts[bucket &+ 1] {
+      guard literals[index].key == key || literals[index].key == key & 0xFF_FFFF else { continue }
+      let (group, start): (Groups, Int) = (literals[index].group, keyEnd &- literals[index].keyEnd)
+      guard hits.groups & group != group, has(literals[index].range, at: start, in: text) else { continue }
+      hits.add(group, at: start)
     }
-    return found
   }
 
-  private func has(_ literal: Literal, at start: Int, in text: Span<UInt8>) -> Bool {
-    let (all, folding) = (bytes.span, folding.span)
-    let own: Span<UInt8> = all.extracting(literal.range)
+  @inline(__always)
+  private func has(_ literal: Range<Int>, at start: Int, in text: Span<UInt8>) -> Bool {
+    let all: Span<UInt8> = bytes.span
+    let own: Span<UInt8> = all.extracting(literal)
     for offset in own.indices {
       let (wanted, byte) = (own[offset], text[orZero: start &+ offset])
-      guard wanted == (wanted == .blank ? folding[Int(byte)] : Self.lowercased(byte)) else { return false }
+      guard wanted == (wanted == .blank ? Self.folded(byte) : Self.lowercased(byte)) else { return false }
     }
     return true
+  }
+
+  /// Capitals become small letters, and all other ASCII characters but digits become a blank.
+  private static func folded(_ byte: UInt8) -> UInt8 {
+    byte.isLetter ? byte | 0x20 : byte.isDigit || byte >= 0x80 ? byte : .blank
   }
 
   /// By the last three bytes, which a short literal has, too.

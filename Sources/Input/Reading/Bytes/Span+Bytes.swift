@@ -1,4 +1,5 @@
 extension Span<UInt8> {
+  @inline(__always)
   func has(_ text: StaticString, at position: Int, end: Int) -> Bool {
     hasShape(text, at: position, end: end) { $0 == $1 }
   }

@@ -59,7 +59,7 @@ struct StampReader: Sendable {
   }
 
   /// `2025-08-10T21:57:43.742Z`, `2025-08-10 23:57:43 +02:00`, and svlogd's `2025-08-10_21:57:43.74201`, which is in UTC.
-  private mutating func iso(_ bytes: Span<UInt8>, _ start: LineCursor) -> PrintedTime? {
+  mutating func iso(_ bytes: Span<UInt8>, _ start: LineCursor) -> PrintedTime? {
     guard start.peek(bytes, 10).isOne(of: "T _"), var time = dateTime(bytes, start) else { return nil }
     if time.form == "U" { time.stamp.zoneOffset = 0 } else { time.takeZone(bytes, start.end) }
     if time.form == "T", time.stamp.zoneOffset == nil { time.form = "A" }
@@ -235,7 +235,8 @@ extension PrintedTime {
     let digits = cursor.take(bytes) { $0.isDigit }
     fractionDigits = digits.count
     stamp.resolution = fractionDigits == 1 ? 100 : fractionDigits == 2 ? 10 : 1
-    stamp.milliseconds += digits.prefix(3).reduce(0) { $0 * 10 + Int64(bytes[$1] - 0x30) } * Int64(stamp.resolution)
+    let fraction: Int = bytes.number(digits: min(fractionDigits, 3), at: digits.lowerBound) ?? 0
+    stamp.milliseconds += Int64(fraction) * Int64(stamp.resolution)
     self.end = cursor.at
   }
 }

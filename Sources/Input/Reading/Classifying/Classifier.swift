@@ -14,8 +14,8 @@ public struct Classifier: ~Copyable {
   private let words: ClientWords?
   /// Made once a source without a parser has enough lines to pay for it.
   private var ruleLiterals: RuleLiterals?
-  /// The groups of the traits' literals in the last line that it has searched.
-  private var searched: (arrival: Int64, groups: LiteralSearch.Groups)?
+  /// What it has found in the last line that it has searched.
+  private var searched: (arrival: Int64, hits: LiteralSearch.Hits, need: RuleLiterals.Need)?
   private var remarks: [RemarkReader] = []
   /// The programs that stand for messages without their heads.
   private var barePrograms: Set<Int> = []
@@ -101,7 +101,7 @@ public struct Classifier: ~Copyable {
       events.loop.sources[outside.count - 1].isWatched = words != nil
     }
     events.loop.sources[source].lines += 1
-    if pending[source] != nil, extend(line) { return }
+    if events.loop.sources[source].hasOpenRecord, extend(line) { return }
     guard !line.text.isEmpty else {
       events.loop.sources[source].recognizedLines += 1
       return
@@ -155,13 +155,13 @@ public struct Classifier: ~Copyable {
       recognizer.mayHaveMessage(of: group, line.text, &events.loop.sources[source])
         || group == words.component && words.message(in: line.text, recognizer.dispatcher) != nil
     }
-    searched = found.map { (line.reading.arrival, $0.traits) }
-    guard let (groups, isPlain) = found, isPlain else { return false }
+    searched = found.map { (line.reading.arrival, $0.traits, $0.need) }
+    guard let (hits, need) = found, need == .nothing else { return false }
     var line = line
     let attempts = log.read(
       &line,
       Recognition(text: line.text),
-      groups: groups,
+      hits: hits,
       mayHaveMessage: false,
       words,
       &recognizer
@@ -246,6 +246,8 @@ public struct Classifier: ~Copyable {
       && recognizer.role(of: found.component) == .client && extras.isEmpty
     let found = isAnyones ? Recognition(text: line.text, stamp: found.stamp) : found
     let texts = recognizer.texts
+    recognizer.matcher.mayHaveSigns = !lacksSigns(found, line)
+    defer { recognizer.matcher.mayHaveSigns = true }
     defer { withExtendedLifetime(texts) {} }
     remarks[source].begin(found, line, named: named, recognizer)
     let event = emit(found, line, record: remarks[source].continued)
@@ -260,6 +262,14 @@ public struct Classifier: ~Copyable {
     }
     events.loop.sources[source].awaitsReason = remarks[source].awaitsReason
     return own.1
+  }
+
+  /// Whether the search for literals has ruled out all signs; the cells of a record may hide one behind escapes.
+  private func lacksSigns(_ found: Recognition, _ line: LineContext) -> Bool {
+    guard let searched, searched.arrival == line.reading.arrival, searched.need == .head else { return false }
+    // An event releases buffered lines, which are matched meanwhile.
+    guard !recognizer.hasEvent(found) else { return false }
+    return found.head < 0 || !recognizer.tables.head(found.head).isRecord
   }
 
   /// False if the line is left to its parser.
@@ -280,9 +290,10 @@ public struct Classifier: ~Copyable {
     let role = found.component < 0 ? nil : recognizer.role(of: found.component)
     guard !recognizer.hasEvent(found) || role != .runtime && role != .operation, let words else { return false }
     var whole = whole
-    let known = searched.flatMap { $0.arrival == whole.reading.arrival && lines == 1 ? $0.groups : nil }
-    let groups = known ?? recognizer.traitFinder.groups(in: whole.text.bytes.span)
-    let attempts = log.read(&whole, found, groups: groups, mayHaveMessage: true, words, &recognizer)
+    let known = searched.flatMap { $0.arrival == whole.reading.arrival && lines == 1 ? $0 : nil }
+    let hits = known?.hits ?? recognizer.traitFinder.hits(in: whole.text.bytes.span)
+    let mayHaveMessage: Bool = known?.need != .head || found.isClaimed || !recognizer.extras.isEmpty
+    let attempts = log.read(&whole, found, hits: hits, mayHaveMessage: mayHaveMessage, words, &recognizer)
     guard log.isClient else { return false }
     // With no other source, what it quotes or says is all that there is of the cluster.
     if tallies.count == 1 {

@@ -85,7 +85,16 @@ struct Recognizer: ~Copyable {
       return dispatcher.first(of: group, claiming: line) != Dispatcher.none || timedProxyMessage(line) != nil
     }
     guard !line.bytes[0].isBlank else { return true }
-    return headMatcher.mayMatch(anyHeadOf: Int32(group), in: line.bytes.span, tables, &source.times)
+    let candidates: TableList<Int32> = tables[tables.lists.candidates, Int(line.bytes[0])]
+    return headMatcher.nextHead(
+      among: candidates,
+      from: 0,
+      of: Int32(group),
+      in: line.bytes.span,
+      tables,
+      &source.times
+    )
+      != nil
   }
 
   /// A line whose message is known without a head.
@@ -172,8 +181,8 @@ struct Recognizer: ~Copyable {
     }
     let first = line.bytes.first { !$0.isBlank } == UInt8(ascii: "{") ? UInt8(ascii: "{") : line.bytes[0]
     let candidates = tables[tables.lists.candidates, Int(first)]
-    for position in isExhaustive ? heads.indices : 0..<candidates.count {
-      let number = isExhaustive ? position : Int(tables[candidates, position])
+    var position: Int = -1
+    while let number = nextHead(among: candidates, after: &position, of: own ? named : -1, line, &source.times) {
       let head = tables.head(number)
       guard (head.component == named) == own, !any(latest .== Int32(number)),
         head.use == .always || own && head.use == .ifNamed
@@ -181,6 +190,24 @@ struct Recognizer: ~Copyable {
       if let found = fitted(number, line, &source, yields: true) { return found }
     }
     return nil
+  }
+
+  /// The next head that is worth trying; -1 as `component` stands for any.
+  private mutating func nextHead(
+    among candidates: TableList<Int32>,
+    after position: inout Int,
+    of component: Int,
+    _ line: LineText,
+    _ times: inout TimeCache
+  ) -> Int? {
+    position += 1
+    if isExhaustive { return position < heads.count ? position : nil }
+    let text: Span<UInt8> = line.bytes.span
+    guard
+      let next = headMatcher.nextHead(among: candidates, from: position, of: Int32(component), in: text, tables, &times)
+    else { return nil }
+    position = next
+    return Int(tables[candidates, next])
   }
 
   /// Matches a recent head, or a more specific one whose lines it would fit, too.

@@ -61,7 +61,7 @@ public struct TraitFinder: ~Copyable {
         if let text = fields[field], let value = value(of: place, in: text) { found[definitions[place].trait] = value }
         continue
       }
-      if groups[place] != Self.unconditional, inLine == nil { inLine = groups(in: line) }
+      if groups[place] != Self.unconditional, inLine == nil { inLine = hits(in: line).groups }
       guard groups[place] & (inLine ?? Self.unconditional) != 0, let range = range(of: place, in: line) else {
         continue
       }
@@ -73,21 +73,32 @@ public struct TraitFinder: ~Copyable {
   /// Nil if the text does not have the trait.
   mutating func value(of place: Int, in text: String) -> String? {
     let bytes = text.utf8.span
-    guard groups[place] == Self.unconditional || groups[place] & groups(in: bytes) != 0,
+    guard groups[place] == Self.unconditional || groups[place] & hits(in: bytes).groups != 0,
       let range = range(of: place, in: bytes)
     else { return nil }
     return bytes.text(range)
   }
 
   /// The groups of the definitions that may fit a text.
-  mutating func groups(in text: Span<UInt8>) -> Groups {
+  mutating func hits(in text: Span<UInt8>) -> LiteralSearch.Hits {
     if search == nil { search = LiteralSearch(literals) }
-    return Self.unconditional | (search?.groups(in: text) ?? 0)
+    var hits: LiteralSearch.Hits = search?.hits(in: text) ?? LiteralSearch.Hits()
+    hits.groups |= Self.unconditional
+    return hits
   }
 
   /// Whether a client's line with these groups may have a trait.
   @inline(__always)
   func mayFind(_ trait: Trait, among found: Groups) -> Bool { groupsOfTraits[trait.number] & found != 0 }
+
+  /// Whether a client's line with these literals has a trait; most patterns match where their literal stands.
+  mutating func has(_ trait: Trait, in line: Span<UInt8>, hits: LiteralSearch.Hits) -> Bool {
+    let searched: Span<UInt8> = trait.mayStandAnywhere ? line : line.extracting(first: Self.reach)
+    for place in placesOfTraits[trait.number] where groups[place] & hits.groups != 0 {
+      if patterns.occurs(place, in: searched, guess: hits.start(of: groups[place])) { return true }
+    }
+    return false
+  }
 
   /// Where the value of a trait stands in a client's line with these groups; nil if the line lacks the trait.
   mutating func range(of trait: Trait, in line: Span<UInt8>, among found: Groups) -> Range<Int>? {

@@ -52,19 +52,18 @@ extension Recognizer {
   /// Heads prove nothing, as applications use the loggers of Patroni and etcd, and psql repeats a server's errors.
   mutating func showsKnownProgram(_ found: Recognition, _ line: LineText) -> Bool {
     guard found.component >= 0, case let component = catalogue.components[found.component] else { return false }
-    let message = found.isClaimed ? dispatcher.rule(of: found.slot).message : nil
+    let rule: Dispatcher.Rule? = found.isClaimed ? dispatcher.rule(of: found.slot) : nil
+    let event: EventKind? = rule?.message.event
     switch component.component.role {
     case .server:
       return found.processID != nil || found.level >= 0 && component.levels[Int(found.level)].word == "LOG"
-    case .agent, .dcs, .pooler: return found.head >= 0 && message?.pattern != nil && message?.event != nil
+    case .agent, .dcs, .pooler: return found.head >= 0 && event != nil && rule?.message.pattern != nil
     case .proxy: return found.isClaimed
     case .operation: return component.component.name == "failscope" && found.isClaimed
     case .runtime: return false
     case .client:
-      if let message, message.event != nil, message.rank < 0 { return true }
-      guard let message, message.event == .clientWriteSucceeded || message.event == .clientReadSucceeded else {
-        return false
-      }
+      if let rule, event != nil, rule.message.rank < 0 { return true }
+      guard event == .clientWriteSucceeded || event == .clientReadSucceeded else { return false }
       let fields = fields(of: found, line)
       return fields[.rowID] != nil || fields[.total] != nil
     }

@@ -14,6 +14,10 @@ struct LooseTime {
     let limit = min(line.count, line[0] == UInt8(ascii: "{") ? Self.reach.json : Self.reach.text)
     var colon = line.firstIndex(of: .colon, from: 0, to: limit)
     while colon < limit {
+      if let time = Self.iso(line, clockAt: colon - 2, &stamps) {
+        self = time
+        return
+      }
       if let clock = Self.timeOfDay(line, at: colon - 2) ?? Self.twelveHourTime(line, at: colon - 1) {
         self = clock.dated(line, &stamps) ?? clock
         return
@@ -25,6 +29,14 @@ struct LooseTime {
   }
 
   private init(_ time: PrintedTime, from start: Int) { (stamp, range) = (time.stamp, start..<time.end) }
+
+  /// `2025-08-10 21:57:43`, as most applications print it; reading its time of day first would double the cost.
+  private static func iso(_ line: Span<UInt8>, clockAt clock: Int, _ stamps: inout StampReader) -> LooseTime? {
+    let start: Int = clock - 11
+    let before: UInt8 = line[orZero: start - 1]
+    guard start >= 0, !before.isLetter, !before.isDigit else { return nil }
+    return stamps.iso(line, LineCursor(start..<line.count)).map { Self($0, from: start) }
+  }
 
   private static func timeOfDay(_ line: Span<UInt8>, at start: Int) -> LooseTime? {
     guard line.looksLike("00:00:00", at: start, end: line.count), start == 0 || !line[start - 1].isDigit else {

@@ -71,11 +71,11 @@ final class OutsideLog {
 
   /// The lines that become events now, the current one last.
   ///
-  /// `groups` are those of the literals in the line; `mayHaveMessage` is false if it has no literal of any message.
+  /// `mayHaveMessage` is false if the line has no literal of any message.
   func read(
     _ line: inout LineContext,
     _ found: Recognition,
-    groups: LiteralSearch.Groups,
+    hits: LiteralSearch.Hits,
     mayHaveMessage: Bool,
     _ words: ClientWords,
     _ recognizer: inout Recognizer
@@ -89,7 +89,7 @@ final class OutsideLog {
       ownShape.timedLines += 1
     }
     let template = LineTemplate(line.text.bytes.span, without: time?.range)
-    var traits = LineTraits(of: line.text, groups: groups)
+    var traits = LineTraits(of: line.text, hits: hits)
     note(&traits, of: line, template, &recognizer.traitFinder)
 
     if isIndented, !isInOtherLibrary { isInOtherLibrary = traits.has(.namesOtherMatter, &recognizer.traitFinder) }

@@ -4,10 +4,12 @@ import Model
 /// The literals without which no message has an event and no rule fits, wherever in a line they stand.
 ///
 /// A line without any of them means nothing to the parsers, whatever its head is.
-struct RuleLiterals {
+final class RuleLiterals {
   private struct Entry {
     /// Eight bytes of a literal; 0 for an empty place.
     var key: UInt64 = 0
+    /// The literal's first eight bytes, which tell most literals with the same key apart.
+    var beginning: UInt64 = 0
     /// In `longLiterals`.
     var literal: Int32 = 0
     /// Where the key begins in the literal.
@@ -27,10 +29,20 @@ struct RuleLiterals {
 
   typealias Groups = LiteralSearch.Groups
 
+  /// What the literals in a line leave possible.
+  enum Need {
+    /// No message and no rule fits it.
+    case nothing
+    /// It has no sign and no words of a driver, but its level may make it a remark or an event.
+    case head
+    case everything
+  }
+
+  private static var level: Groups { TraitFinder.firstSpareGroup }
   /// The group of the literals that may matter behind any head.
   ///
   /// Those above it are of one group of messages each.
-  private static var certain: Groups { TraitFinder.firstSpareGroup }
+  private static var certain: Groups { level << 1 }
   private static var mostGroups: Int { certain.leadingZeroBitCount }
 
   /// Making the tables takes as long as reading so many lines without them.
@@ -46,7 +58,7 @@ struct RuleLiterals {
   init(_ catalogue: ParserCatalogue, besides traits: [(text: [UInt8], group: Groups)]) {
     let tables: ParserTables = catalogue.tables
     var texts: [[UInt8]: Groups] = [:]
-    var words: [String] = Self.levels
+    var words: [String] = []
     let groups: [TableGroup] = tables.items(of: tables.lists.groups)
     for (number, group) in groups.enumerated() {
       let literals: [TableLiteral] =
@@ -72,7 +84,8 @@ struct RuleLiterals {
     let searched = short.filter { $0.key.count >= TraitDefinition.shortestLiteral }.map {
       (text: $0.key, group: $0.value)
     }
-    shortLiterals = LiteralSearch(traits + searched + words.map { (Array($0.utf8), Self.certain) })
+    let levels = Self.levels.map { (text: Array($0.utf8), group: Self.level) }
+    shortLiterals = LiteralSearch(traits + searched + levels + words.map { (Array($0.utf8), Self.level) })
     for (text, _) in long where fits { add(text) }
   }
 
@@ -85,36 +98,43 @@ struct RuleLiterals {
     return message.routine != .noise || message.rules.count > 0 || [.proxy, .operation, .client].contains(role)
   }
 
-  /// The groups of the traits' literals in a line, and whether no message or rule can fit it.
+  /// The traits' literals in a line, and how much of the parsers it needs.
   ///
   /// Short literals such as `GET /` stand in many lines, so they count only where `mayFit` their group of messages.
-  func search(_ line: LineText, mayFit: (Int) -> Bool) -> (traits: Groups, isPlain: Bool) {
-    let groups: Groups = shortLiterals.groups(in: line.bytes.span) | unconditional
-    let traits: Groups = groups & (Self.certain - 1) | TraitFinder.unconditional
-    guard groups & Self.certain == 0, !hasLongLiteral(in: line) else { return (traits, false) }
+  func search(_ line: LineText, mayFit: (Int) -> Bool) -> (traits: LiteralSearch.Hits, need: Need) {
+    var traits: LiteralSearch.Hits = shortLiterals.hits(in: line.bytes.span)
+    let groups: Groups = traits.groups | unconditional
+    traits.groups = groups & (Self.level - 1) | TraitFinder.unconditional
+    guard groups & Self.certain == 0, !hasLongLiteral(in: line) else { return (traits, .everything) }
     var ofMessages: Groups = groups >> (Self.certain.trailingZeroBitCount + 1)
     while ofMessages != 0 {
-      if mayFit(ofMessages.trailingZeroBitCount) { return (traits, false) }
+      if mayFit(ofMessages.trailingZeroBitCount) { return (traits, .everything) }
       ofMessages &= ofMessages - 1
     }
-    return (traits, true)
+    return (traits, groups & Self.level == 0 ? .nothing : .head)
   }
 
   /// The keys are from the middle of the text, as many begin alike.
-  private mutating func add(_ text: [UInt8]) {
+  private func add(_ text: [UInt8]) {
     let first: Int = (text.count - Self.keyLength - Self.step + 1) / 2
     for shift in first..<first + Self.step {
       let key: UInt64 = text[shift..<shift + Self.keyLength].reversed().reduce(0) { $0 << 8 | UInt64($1) }
       filter.insert(key)
       var place: Int = Self.place(of: key)
       while entries[place].key != 0 { place = (place + 1) % entries.count }
-      entries[place] = Entry(key: key, literal: Int32(longLiterals.count), shift: Int32(shift))
+      entries[place] = Entry(
+        key: key,
+        beginning: text.span.word(at: 0),
+        literal: Int32(longLiterals.count),
+        shift: Int32(shift)
+      )
     }
     longLiterals.append(text)
   }
 
   private func hasLongLiteral(in line: LineText) -> Bool {
-    let keys: Span<UInt64> = filter.words.span
+    let words: [UInt64] = filter.words
+    let keys: Span<UInt64> = words.span
     var position = 0
     while position + Self.keyLength <= line.count {
       let key: UInt64 = line.bytes.span.word(at: position)
@@ -129,10 +149,11 @@ struct RuleLiterals {
     var place: Int = Self.place(of: key)
     while case let entry = entries[place], entry.key != 0 {
       let start: Int = position - Int(entry.shift)
-      if entry.key == key, start >= 0, line.bytes[start...].starts(with: longLiterals[Int(entry.literal)]) {
-        return true
+      if entry.key == key, line.bytes.span.word(at: start) == entry.beginning {
+        let literal: [UInt8] = longLiterals[Int(entry.literal)]
+        if line.bytes.span.has(literal.span, at: start) { return true }
       }
-      place = (place + 1) % entries.count
+      place = (place + 1) & (entries.count - 1)
     }
     return false
   }

@@ -14,6 +14,8 @@ final class RuleMatcher {
   let hasUsersSigns: Bool
   /// The programs whose output gets into each other's logs without a head.
   let nodeScope: UInt64
+  /// False while the current line is known to have no literal of any sign.
+  var mayHaveSigns: Bool = true
 
   init(_ catalogue: ParserCatalogue, _ dispatcher: Dispatcher) {
     (self.catalogue, tables) = (catalogue, catalogue.tables)
@@ -102,7 +104,8 @@ final class RuleMatcher {
   }
 
   private func signs(in line: LineText, message: LineText, _ scope: UInt64) -> [RuleMatch] {
-    tables.signs(in: line.bytes.span, message: line.offset(of: message), scope: scope).map { number in
+    guard mayHaveSigns else { return [] }
+    return tables.signs(in: line.bytes.span, message: line.offset(of: message), scope: scope).map { number in
       if let known = ofSigns[number] { return known }
       let sign: TableSign = tables[tables.lists.signs, Int(number)]
       let (rule, position) = (rule(sign.rule), Int(sign.position))

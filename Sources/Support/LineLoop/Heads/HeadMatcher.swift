@@ -47,20 +47,32 @@ public struct HeadMatcher: Sendable {
     return tables.withItems(steps) { run($0, at: 0, in: text, tables, &times) }
   }
 
-  /// Whether a head of a component may fit a line; those of records are not tried.
-  public mutating func mayMatch(
-    anyHeadOf component: Int32,
+  /// The position of the next candidate that fits a line, or is a record; -1 as `component` stands for any.
+  public mutating func nextHead(
+    among candidates: TableList<Int32>,
+    from first: Int,
+    of component: Int32 = -1,
     in text: Span<UInt8>,
     _ tables: ParserTables,
     _ times: inout TimeCache
-  ) -> Bool {
-    tables.withItems(tables[tables.lists.candidates, Int(text[orZero: 0])]) { candidates in
-      for index in candidates.indices where tables.head(Int(candidates[index])).component == component {
-        let head: TableHead = tables.head(Int(candidates[index]))
-        guard head.use != .lastResort else { continue }
-        if head.isRecord || match(head.steps, of: component, in: text, tables, &times) { return true }
+  ) -> Int? {
+    tables.withItems(candidates) { candidates in
+      tables.withItems(tables.lists.heads) { heads in
+        var opening = Opening()
+        for position in stride(from: first, to: candidates.count, by: 1) {
+          let number = Int(candidates[position])
+          guard component < 0 || heads[number].component == component, heads[number].use != .lastResort else {
+            continue
+          }
+          if heads[number].isRecord { return position }
+          let fits: Bool = tables.withItems(heads[number].steps) { steps in
+            opening.mayFit(steps, in: text, &times)
+              && match(heads[number].steps, of: heads[number].component, in: text, tables, &times)
+          }
+          if fits { return position }
+        }
+        return nil
       }
-      return false
     }
   }
 
@@ -219,4 +231,30 @@ extension Span<UInt8> {
   /// Patroni's heads may fit a line that it passes on, but only PostgreSQL prints two blanks before its message.
   @inline(__always)
   public func isRelayed(message: Int) -> Bool { message <= count && self[orZero: message &- 2] == .blank }
+}
+
+/// Rules out most heads that begin with a date by its marks, and by the byte behind the time.
+private struct Opening {
+  /// Where the last time that was read ends, and the step that has read it.
+  private var last: (step: LayoutStep, end: Int?)?
+
+  @inline(__always)
+  mutating func mayFit(_ steps: Span<LayoutStep>, in text: Span<UInt8>, _ times: inout TimeCache) -> Bool {
+    guard steps.count > 1, steps[0].kind == .dateTime else { return true }
+    guard steps[0].hasMarks(ofDateTimeIn: text, at: 0) else { return false }
+    if last?.step.fractionMark != steps[0].fractionMark || last?.step.isFractionOptional != steps[0].isFractionOptional
+    {
+      var fit = HeadFit()
+      last = (steps[0], fit.takeDateTime(steps[0], in: text, at: 0, &times))
+    }
+    guard var position = last?.end else { return false }
+    while steps[0].takesBlanks, text[orZero: position].isBlank { position &+= 1 }
+    let next: UInt8 = text[orZero: position]
+    switch steps[1].kind {
+    case .literal: return next == UInt8(truncatingIfNeeded: steps[1].text)
+    case .zone: return next.isLetter || next.is("+") || next.is("-")
+    case .pid: return next.isDigit
+    default: return true
+    }
+  }
 }
