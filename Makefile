@@ -15,7 +15,7 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py) Examples/f
 PYTHON = lab Sources/Remote/Probing/Inside/Scripts Tests/Integration Tests/WAL packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms drivers bench bench-live endure stages forms floods instructions lint format golden snapshot pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms drivers bench bench-live endure stages forms services floods instructions lint format golden snapshot pictures clean
 
 help:
 	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
@@ -185,6 +185,10 @@ stages:          ## measure the stages one by one with the Swift benchmark packa
 
 forms: build     ## measure what a line costs in the forms that logs are kept in: Docker's JSON, journald, PostgreSQL's prefixes
 	@Benchmarks/forms.py
+
+services: build  ## measure logs that one service fills, such as ERROR lines or tracebacks, through analyze, the pipe, tail and bundle
+	@scripts/setup bench
+	@Benchmarks/services.py
 
 floods: build    ## measure whether any mixture of messages costs more than the log's length says
 	@Benchmarks/floods.py
