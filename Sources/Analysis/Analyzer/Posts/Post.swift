@@ -150,14 +150,16 @@ struct Post {
     }
   }
 
-  /// The lines of a source that prose or another writer's block follows end where the author has ended them.
+  /// A source whose last record is followed by prose ends where the author has ended it.
+  ///
+  /// Prose between its records shows nothing, as initdb writes sentences, too.
   private mutating func noteBlocks(in file: [Int]) {
-    var lastSource: SourceID?
-    for index in file where lines[index].part == .record || lines[index].part == .prose {
-      let next: SourceID? = lines[index].part == .record ? lines[index].source : nil
-      if let ended = lastSource, ended != next { sources[ended.index].isBlock = true }
-      lastSource = next
+    var endsAtProse: [SourceID: Bool] = [:]
+    for (line, next) in file.filter({ [.record, .prose].contains(lines[$0].part) }).adjacentPairs() {
+      if lines[line].part == .record { endsAtProse[lines[line].source] = lines[next].part == .prose }
+      if lines[next].part == .record { endsAtProse[lines[next].source] = false }
     }
+    for (source, isEnded) in endsAtProse where isEnded { sources[source.index].isBlock = true }
   }
 
   private mutating func cut(_ file: [Int]) {
