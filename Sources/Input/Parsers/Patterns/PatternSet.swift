@@ -14,6 +14,8 @@ public struct PatternSet: ~Copyable {
   private let stack: OpaquePointer?
   private let isNative: Bool
   private let isAnchored: Bool
+  /// A copy of the text that a pattern without an anchor searches.
+  private var subject = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 256)
 
   private static let maximumCaptures = 32
   /// `PCRE2_UNSET`, a macro that Swift cannot import.
@@ -38,6 +40,7 @@ public struct PatternSet: ~Copyable {
   }
 
   deinit {
+    subject.deallocate()
     for code in codes { pcre2_code_free_8(code) }
     pcre2_jit_stack_free_8(stack)
     pcre2_match_data_free_8(matchData)
@@ -54,7 +57,7 @@ public struct PatternSet: ~Copyable {
   /// A pattern that does not compile matches nothing.
   public mutating func match(_ index: Int, in text: Span<UInt8>) -> MatchOutcome {
     guard let code = codes[index] ?? (try? code(index)) else { return .unmatched }
-    let status = status(of: code, text)
+    let status: Int32 = isAnchored ? status(of: code, text) : search(code, text, from: 0)
     return status >= 0 ? .matched : status == PCRE2_ERROR_NOMATCH ? .unmatched : .exhausted
   }
 
@@ -62,11 +65,22 @@ public struct PatternSet: ~Copyable {
   public mutating func occurs(_ index: Int, in text: Span<UInt8>, guess: Int) -> Bool {
     guard let code = codes[index] ?? (try? code(index)) else { return false }
     let start: Int = isAnchored || !text.indices.contains(guess) ? 0 : guess
-    if status(of: code, text, from: start) >= 0 { return true }
+    if search(code, text, from: start) >= 0 { return true }
     guard start > 0 else { return false }
     pcre2_set_offset_limit_8(matchContext, start - 1)
     defer { pcre2_set_offset_limit_8(matchContext, Self.unset) }
-    return status(of: code, text) >= 0
+    return search(code, text, from: 0) >= 0
+  }
+
+  /// The JIT code searches in blocks of sixteen bytes, also at the end, so it gets a copy with room behind it.
+  private mutating func search(_ code: OpaquePointer, _ text: Span<UInt8>, from start: Int) -> Int32 {
+    if subject.count < text.count + 16 {
+      subject.deallocate()
+      subject = .allocate(capacity: 2 * text.count + 16)
+    }
+    let copy: UnsafeMutableBufferPointer<UInt8> = subject.extracting(0..<text.count)
+    text.withUnsafeBytes { UnsafeMutableRawBufferPointer(copy).copyMemory(from: $0) }
+    return status(of: code, copy.span, from: start)
   }
 
   /// PCRE2's result code, which is negative without a match.
