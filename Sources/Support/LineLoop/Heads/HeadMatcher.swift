@@ -25,6 +25,7 @@ public struct HeadMatcher: Sendable {
   /// The attempts left for all `{skip}` of the line, which limits backtracking.
   private var budget: Int = 0
   private var component: Int = 0
+  private var openings = Openings()
 
   public init() {}
 
@@ -56,24 +57,14 @@ public struct HeadMatcher: Sendable {
     _ tables: ParserTables,
     _ times: inout TimeCache
   ) -> Int? {
-    tables.withItems(candidates) { candidates in
-      tables.withItems(tables.lists.heads) { heads in
-        var opening = Opening()
-        for position in stride(from: first, to: candidates.count, by: 1) {
-          let number = Int(candidates[position])
-          guard component < 0 || heads[number].component == component, heads[number].use != .lastResort else {
-            continue
-          }
-          if heads[number].isRecord { return position }
-          let fits: Bool = tables.withItems(heads[number].steps) { steps in
-            opening.mayFit(steps, in: text, &times)
-              && match(heads[number].steps, of: heads[number].component, in: text, tables, &times)
-          }
-          if fits { return position }
-        }
-        return nil
+    let all: [Openings.Candidate] = openings.possible(among: candidates, for: text, tables)
+    for candidate in all where candidate.position >= first && (component < 0 || candidate.component == component) {
+      let isRecord: Bool = candidate.steps.isEmpty
+      if isRecord || match(candidate.steps, of: candidate.component, in: text, tables, &times) {
+        return Int(candidate.position)
       }
     }
+    return nil
   }
 
   private mutating func run(
@@ -231,30 +222,4 @@ extension Span<UInt8> {
   /// Patroni's heads may fit a line that it passes on, but only PostgreSQL prints two blanks before its message.
   @inline(__always)
   public func isRelayed(message: Int) -> Bool { message <= count && self[orZero: message &- 2] == .blank }
-}
-
-/// Rules out most heads that begin with a date by its marks, and by the byte behind the time.
-private struct Opening {
-  /// Where the last time that was read ends, and the step that has read it.
-  private var last: (step: LayoutStep, end: Int?)?
-
-  @inline(__always)
-  mutating func mayFit(_ steps: Span<LayoutStep>, in text: Span<UInt8>, _ times: inout TimeCache) -> Bool {
-    guard steps.count > 1, steps[0].kind == .dateTime else { return true }
-    guard steps[0].hasMarks(ofDateTimeIn: text, at: 0) else { return false }
-    if last?.step.fractionMark != steps[0].fractionMark || last?.step.isFractionOptional != steps[0].isFractionOptional
-    {
-      var fit = HeadFit()
-      last = (steps[0], fit.takeDateTime(steps[0], in: text, at: 0, &times))
-    }
-    guard var position = last?.end else { return false }
-    while steps[0].takesBlanks, text[orZero: position].isBlank { position &+= 1 }
-    let next: UInt8 = text[orZero: position]
-    switch steps[1].kind {
-    case .literal: return next == UInt8(truncatingIfNeeded: steps[1].text)
-    case .zone: return next.isLetter || next.is("+") || next.is("-")
-    case .pid: return next.isDigit
-    default: return true
-    }
-  }
 }
