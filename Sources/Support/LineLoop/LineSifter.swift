@@ -16,6 +16,10 @@ public struct LineSifter: ~Copyable {
     finder = MessageFinder(tables, patterns: patterns)
   }
 
+  /// Whether the loop stops at each line of a source.
+  @inlinable
+  public func isWatched(_ source: Int) -> Bool { sources.indices.contains(source) && sources[source].isWatched }
+
   /// Handles the lines from `first` on; `programs` has the component of each program, or -1.
   public mutating func run(
     _ lines: Span<LineRecord>,

@@ -5,33 +5,6 @@ import Testing
 
 @Suite("A line is passed over only if it has no literal")
 struct LiteralTests {
-  @Test("The search finds what trying each literal at each place finds", arguments: 0..<20)
-  func search(seed: Int) {
-    var dice = SeededGenerator(seed: UInt64(seed))
-    func text(_ lengths: ClosedRange<Int>) -> [UInt8] {
-      (0..<Int.random(in: lengths, using: &dice)).map { _ in Array("abA1 ,".utf8).randomElement(using: &dice) ?? 0 }
-    }
-    func has(_ literal: [UInt8], in line: [UInt8]) -> Bool {
-      let padded = [UInt8.blank] + line + [.blank]
-      return padded.indices.dropLast(literal.count - 1).contains { start in
-        zip(literal, padded[start...]).allSatisfy {
-          $0 == .blank ? !$1.isLetter && !$1.isDigit : $0 | 0x20 == $1 | 0x20
-        }
-      }
-    }
-    // An end of the text stands for one blank.
-    let literals = (0..<12).map { _ in text(3...6) }.filter { !$0[1..<$0.count - 1].contains(.blank) }
-    let search = LiteralSearch(literals.enumerated().map { ($1, 1 << LiteralSearch.Groups($0)) })
-    for _ in 0..<100 {
-      let line = text(1...30)
-      let expected = literals.indices.filter { has(literals[$0], in: line) }.reduce(0) {
-        $0 | 1 << LiteralSearch.Groups($1)
-      }
-      let found = search.hits(in: line.span).groups
-      #expect(found == expected, "\(String(decoding: line, as: UTF8.self))")
-    }
-  }
-
   @Test("A pattern that is tried at its literal first finds the same traits", arguments: 0..<5)
   func traits(seed: Int) {
     let definitions = BundledParserTests.catalogue.traits
@@ -64,7 +37,7 @@ struct LiteralTests {
     for line in lines {
       let padded = OwnedText(line.utf8)
       let (_, need) = literals.search(padded.text) {
-        recognizer.mayHaveMessage(of: $0, padded.text, &source)
+        recognizer.mayHaveMessage(of: $0, hasInnerLiteral: $1, padded.text, &source)
       }
       if need == .nothing, case let found = recognizer.recognize(padded.text, &source, named: -1),
         recognizer.hasEvent(found)

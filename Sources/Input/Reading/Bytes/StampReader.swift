@@ -20,6 +20,10 @@ struct StampReader: Sendable {
   private var times = TimeCache()
   private var lastMonth: (name: UInt64, number: Int?) = (0, nil)
 
+  static func mayBegin(with byte: UInt8) -> Bool {
+    byte.isDigit || byte.isLetter || byte >= 0x80 || byte == UInt8(ascii: "@")
+  }
+
   /// `isJournal` allows a weekday in any language before the date, as `journalctl` prints it.
   mutating func read(_ bytes: Span<UInt8>, _ cursor: inout LineCursor, isJournal: Bool = false) -> PrintedTime? {
     let first = cursor.peek(bytes)

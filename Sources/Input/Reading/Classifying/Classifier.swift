@@ -39,23 +39,21 @@ public struct Classifier: ~Copyable {
     }
     let (bytes, lines, programs) = (batch.bytes.span, batch.lines.span, namedComponents)
     var index = 0
-    while true {
-      let stop = events.loop.run(
-        lines,
-        of: bytes,
-        from: index,
-        firstArrival: batch.firstArrival,
-        programs: programs.span
-      )
-      index = stop.index
-      guard index < lines.count else { break }
+    while index < lines.count {
+      var known: (head: Int, slot: Int32)?
+      if !events.loop.isWatched(Int(lines[index].source)) {
+        let stop: LineSifter.Stop =
+          events.loop.run(lines, of: bytes, from: index, firstArrival: batch.firstArrival, programs: programs.span)
+        (index, known) = (stop.index, stop.found)
+        guard index < lines.count else { break }
+      }
       let record = lines[index]
       var end = Int(record.start) + min(Int(record.length), Recognizer.maximumLength)
       if record.source >= 0, record.range.upperBound <= bytes.count {
         while end > Int(record.start), bytes[end - 1].isBlank { end -= 1 }
         bytes.withLine(Int(record.start), end) { text in
           let reading = LineReading(record, arrival: batch.firstArrival + index)
-          consume(LineContext(text: text, reading: reading, program: Int(record.program)), stop.found)
+          consume(LineContext(text: text, reading: reading, program: Int(record.program)), known)
         }
       }
       index += 1
@@ -145,36 +143,32 @@ public struct Classifier: ~Copyable {
   /// That saves the search for its head. False if the line has to take the usual way.
   private mutating func readWithoutRules(_ line: LineContext) -> Bool {
     let source = line.source
-    guard events.loop.sources[source].lines > RuleLiterals.fewestLines, let log = outside[source], let words,
-      remarks[source].isAtRest, component(of: line) < 0
+    guard events.loop.sources[source].lines > RuleLiterals.fewestLines, isOutside(source), let words,
+      remarks[source].ignores(line.text), component(of: line) < 0
     else { return false }
     if ruleLiterals == nil {
       ruleLiterals = RuleLiterals(recognizer.catalogue, besides: recognizer.traitFinder.literals)
     }
-    let found = ruleLiterals?.search(line.text) { group in
-      recognizer.mayHaveMessage(of: group, line.text, &events.loop.sources[source])
-        || group == words.component && words.message(in: line.text, recognizer.dispatcher) != nil
+    let found = ruleLiterals?.search(line.text) { group, isInner in
+      recognizer.mayHaveMessage(of: group, hasInnerLiteral: isInner, line.text, &events.loop.sources[source])
+        || group == words.component && words.hasMessage(in: line.text, hasInnerLiteral: isInner, recognizer.dispatcher)
     }
     searched = found.map { (line.reading.arrival, $0.traits, $0.need) }
     guard let (hits, need) = found, need == .nothing else { return false }
     var line = line
-    let attempts = log.read(
-      &line,
-      Recognition(text: line.text),
-      hits: hits,
-      mayHaveMessage: false,
-      words,
-      &recognizer
-    )
+    let plain = Recognition(text: line.text)
+    let attempts = outside[source]?.read(&line, plain, hits: hits, mayHaveMessage: false, words, &recognizer) ?? []
     // Only a head's time is read as a clock.
     if Stamp(events.loop.sources[source].clock.latest.own) == nil { line.reading.own = LineTime() }
     events.sampleClock(line.reading)
-    if log.isClient || events.loop.sources[source].isRecordRecognized {
+    if outside[source]?.isClient == true || events.loop.sources[source].isRecordRecognized {
       events.loop.sources[source].recognizedLines += 1
     }
     if !attempts.isEmpty { emit(attempts) }
     return true
   }
+
+  private func isOutside(_ source: Int) -> Bool { events.loop.isWatched(source) }
 
   private func component(of line: LineContext) -> Int {
     namedComponents.indices.contains(line.program) ? Int(namedComponents[line.program]) : -1
@@ -214,7 +208,7 @@ public struct Classifier: ~Copyable {
   /// Updates the source's counts and clock, and emits the line's events.
   private mutating func finishLine(_ found: Recognition, _ line: LineContext, whole: LineContext? = nil, lines: Int = 1)
   {
-    if let log = outside[line.source], readAsClient(found, line, whole: whole ?? line, lines: lines, log) { return }
+    if isOutside(line.source), readAsClient(found, line, whole: whole ?? line, lines: lines) { return }
     var line = line
     line.reading.own = LineTime(found.stamp)
     let source = line.source
@@ -242,12 +236,11 @@ public struct Classifier: ~Copyable {
     let (source, named, extras) = (line.source, component(of: line), recognizer.extras)
     // A client's head is any time at all, and says nothing about the program.
     let isAnyones =
-      outside[source] != nil && found.head >= 0 && !recognizer.hasEvent(found)
+      isOutside(source) && found.head >= 0 && !recognizer.hasEvent(found)
       && recognizer.role(of: found.component) == .client && extras.isEmpty
-    let found = isAnyones ? Recognition(text: line.text, stamp: found.stamp) : found
+    var found = isAnyones ? Recognition(text: line.text, stamp: found.stamp) : found
+    found.mayHaveSigns = !lacksSigns(found, line)
     let texts = recognizer.texts
-    recognizer.matcher.mayHaveSigns = !lacksSigns(found, line)
-    defer { recognizer.matcher.mayHaveSigns = true }
     defer { withExtendedLifetime(texts) {} }
     remarks[source].begin(found, line, named: named, recognizer)
     let event = emit(found, line, record: remarks[source].continued)
@@ -267,23 +260,14 @@ public struct Classifier: ~Copyable {
   /// Whether the search for literals has ruled out all signs; the cells of a record may hide one behind escapes.
   private func lacksSigns(_ found: Recognition, _ line: LineContext) -> Bool {
     guard let searched, searched.arrival == line.reading.arrival, searched.need == .head else { return false }
-    // An event releases buffered lines, which are matched meanwhile.
-    guard !recognizer.hasEvent(found) else { return false }
     return found.head < 0 || !recognizer.tables.head(found.head).isRecord
   }
 
   /// False if the line is left to its parser.
-  private mutating func readAsClient(
-    _ found: Recognition,
-    _ line: LineContext,
-    whole: LineContext,
-    lines: Int,
-    _ log: OutsideLog
-  )
-    -> Bool
+  private mutating func readAsClient(_ found: Recognition, _ line: LineContext, whole: LineContext, lines: Int) -> Bool
   {
     let source = line.source
-    guard !recognizer.showsKnownProgram(found, line.text), !log.namesAgent else {
+    guard !recognizer.showsKnownProgram(found, line.text), outside[source]?.namesAgent == false else {
       (outside[source], events.loop.sources[source].isWatched) = (nil, false)
       return false
     }
@@ -293,8 +277,8 @@ public struct Classifier: ~Copyable {
     let known = searched.flatMap { $0.arrival == whole.reading.arrival && lines == 1 ? $0 : nil }
     let hits = known?.hits ?? recognizer.traitFinder.hits(in: whole.text.bytes.span)
     let mayHaveMessage: Bool = known?.need != .head || found.isClaimed || !recognizer.extras.isEmpty
-    let attempts = log.read(&whole, found, hits: hits, mayHaveMessage: mayHaveMessage, words, &recognizer)
-    guard log.isClient else { return false }
+    let attempts = outside[source]?.read(&whole, found, hits: hits, mayHaveMessage: mayHaveMessage, words, &recognizer)
+    guard let attempts, outside[source]?.isClient == true else { return false }
     // With no other source, what it quotes or says is all that there is of the cluster.
     if tallies.count == 1 {
       let plain = Recognition(text: line.text, stamp: found.stamp)

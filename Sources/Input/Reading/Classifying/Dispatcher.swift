@@ -47,6 +47,15 @@ final class Dispatcher: MessagePatterns {
     } ?? Self.none
   }
 
+  /// Whether any message of the group matches; without `hasInnerLiteral`, only those with a prefix are tried.
+  func hasMessage(of number: Int, claiming text: LineText, hasInnerLiteral: Bool, accepting bits: UInt64 = .max) -> Bool
+  {
+    guard hasInnerLiteral else {
+      return tables.hasMessageWithPrefix(of: number, in: text.bytes.span, level: bits, head: bits, self)
+    }
+    return first(of: number, claiming: text, level: bits, head: bits) != Self.none
+  }
+
   func rule(of slot: Int32) -> Rule {
     if let known = rules[Int(slot)] { return known }
     let entry = catalogue.tables.message(slot)

@@ -15,6 +15,8 @@ struct Recognition {
   var isOpen = false
   /// Tells apart the lines of one message that have rhythms of their own.
   var series: UInt64?
+  /// False if the line is known to have no literal of any sign.
+  var mayHaveSigns: Bool = true
 
   var isClaimed: Bool { slot != Dispatcher.none }
 }

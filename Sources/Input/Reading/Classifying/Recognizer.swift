@@ -66,7 +66,10 @@ struct Recognizer: ~Copyable {
   /// Tries the heads that need a name, which this or an earlier message may give; two blanks are PostgreSQL's.
   private mutating func byMessage(_ line: LineText, _ source: inout SourceState) -> Recognition? {
     guard line.bytes[0].isLetter else { return nil }
-    for number: Int32 in tables.items(of: tables[tables.lists.candidates, Int(line.bytes[0])]) {
+    let candidates: TableList<Int32> = tables[tables.lists.candidates, Int(line.bytes[0])]
+    var position: Int = -1
+    while let next = nextHead(among: candidates, after: &position, of: -1, line, &source.times) {
+      let number = Int32(next)
       guard tables.head(Int(number)).use == .ifNamed, case let words = head(Int(number)).namedBy,
         !words.isEmpty, let found = fitted(Int(number), line, &source), !line.isRelayed(message: found.text),
         case let beginning = found.text.string(limit: 80),
@@ -80,9 +83,12 @@ struct Recognizer: ~Copyable {
   }
 
   /// False only if no message of a group fits a line that the framing does not name.
-  mutating func mayHaveMessage(of group: Int, _ line: LineText, _ source: inout SourceState) -> Bool {
+  mutating func mayHaveMessage(of group: Int, hasInnerLiteral: Bool, _ line: LineText, _ source: inout SourceState)
+    -> Bool
+  {
     guard group < catalogue.components.count else {
-      return dispatcher.first(of: group, claiming: line) != Dispatcher.none || timedProxyMessage(line) != nil
+      return dispatcher.hasMessage(of: group, claiming: line, hasInnerLiteral: hasInnerLiteral)
+        || timedProxyMessage(line) != nil
     }
     guard !line.bytes[0].isBlank else { return true }
     let candidates: TableList<Int32> = tables[tables.lists.candidates, Int(line.bytes[0])]
@@ -128,8 +134,9 @@ struct Recognizer: ~Copyable {
 
   /// A proxy's message behind nothing but a time, which is too little for a head unless the program is named.
   mutating func timedProxyMessage(_ line: LineText) -> Recognition? {
+    guard line.bytes.span[orZero: 10] == UInt8(ascii: "T") else { return nil }
     var stamps = StampReader()
-    guard line.bytes.span.looksLike("0000-00-00T", at: 0, end: line.count),
+    guard line.bytes.span.looksLike("0000-00-00", at: 0, end: line.count),
       let prefix = LinePattern.arrival.match(line.bytes.span, LineCursor(0..<line.count), &stamps),
       !prefix.payload.isEmpty
     else { return nil }
@@ -214,8 +221,9 @@ struct Recognizer: ~Copyable {
   mutating func recent(_ head: Int, _ line: LineText, _ source: inout SourceState, isComplete: Bool = false)
     -> Recognition?
   {
-    for specific: SpecificHead in tables.items(of: tables.head(head).moreSpecific) {
-      if let found = fitted(Int(specific.head), line, &source, yields: true) { return found }
+    let specific: TableList<SpecificHead> = tables.head(head).moreSpecific
+    for index in 0..<specific.count {
+      if let found = fitted(Int(tables[specific, index].head), line, &source, yields: true) { return found }
     }
     return fitted(head, line, &source, isComplete: isComplete, yields: true)
   }

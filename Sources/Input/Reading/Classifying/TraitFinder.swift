@@ -44,8 +44,10 @@ public struct TraitFinder: ~Copyable {
   }
 
   /// The literals of all definitions, with their groups.
-  var literals: [(text: [UInt8], group: Groups)] {
-    zip(definitions, groups).flatMap { definition, group in definition.contains.map { (Array($0.utf8), group) } }
+  var literals: [LiteralSearch.Literal] {
+    zip(definitions, groups).flatMap { definition, group in
+      definition.contains.map { LiteralSearch.Literal($0.utf8, group: group, .wordsInAnyCase) }
+    }
   }
 
   /// Each trait with its value, which is empty for most.
@@ -79,7 +81,7 @@ public struct TraitFinder: ~Copyable {
     return bytes.text(range)
   }
 
-  /// The groups of the definitions that may fit a text.
+  /// The groups of the definitions that may fit a text, and where their literals stand.
   mutating func hits(in text: Span<UInt8>) -> LiteralSearch.Hits {
     if search == nil { search = LiteralSearch(literals) }
     var hits: LiteralSearch.Hits = search?.hits(in: text) ?? LiteralSearch.Hits()

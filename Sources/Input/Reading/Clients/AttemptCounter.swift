@@ -2,7 +2,7 @@
 ///
 /// Within one moment there were as many attempts as the most frequent template has lines.
 struct AttemptCounter {
-  private var counts: [UInt64: Int] = [:]
+  private var counts: [(template: UInt64, lines: Int)] = []
   private var attempts = 0
   private var last: (time: Int64?, isRefusal: Bool) = (nil, false)
 
@@ -13,10 +13,15 @@ struct AttemptCounter {
   /// A read-only server's refusal is never the same attempt as a lost connection.
   mutating func begins(_ template: LineTemplate, at time: Int64?, isRefusal: Bool = false) -> Bool {
     let isLater = time.flatMap { time in last.time.map { abs(time - $0) > Self.moment } } ?? false
-    if isLater || isRefusal != last.isRefusal || counts.count >= Self.mostTemplates { self = Self() }
+    if isLater || isRefusal != last.isRefusal || counts.count >= Self.mostTemplates {
+      counts.removeAll(keepingCapacity: true)
+      attempts = 0
+    }
     last = (time, isRefusal)
-    counts[template.words, default: 0] += 1
-    guard counts[template.words, default: 0] > attempts else { return false }
+    let place: Int = counts.firstIndex { $0.template == template.words } ?? counts.count
+    if place == counts.count { counts.append((template.words, 0)) }
+    counts[place].lines += 1
+    guard counts[place].lines > attempts else { return false }
     attempts += 1
     return true
   }

@@ -31,6 +31,10 @@ struct ClientWords {
     let slot = dispatcher.first(of: component, claiming: line, level: Self.neither, head: Self.neither)
     return slot == Dispatcher.none ? nil : slot
   }
+
+  func hasMessage(in line: LineText, hasInnerLiteral: Bool, _ dispatcher: Dispatcher) -> Bool {
+    dispatcher.hasMessage(of: component, claiming: line, hasInnerLiteral: hasInnerLiteral, accepting: Self.neither)
+  }
 }
 
 extension TraitFinder {

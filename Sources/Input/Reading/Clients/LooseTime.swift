@@ -61,8 +61,9 @@ struct LooseTime {
   private func dated(_ line: Span<UInt8>, _ stamps: inout StampReader) -> LooseTime? {
     let clock = range.lowerBound
     let isISO = line.looksLike("0000-00-00", at: clock - 11, end: clock)
-    for start in (isISO ? clock - 11 : max(0, clock - Self.longestDate))..<clock
-    where start == 0 || !line[start - 1].isLetter && !line[start - 1].isDigit {
+    for start in (isISO ? clock - 11 : Self.earliestDate(in: line, before: clock))..<clock {
+      let before: UInt8 = line[orZero: start - 1]
+      guard StampReader.mayBegin(with: line[start]), !before.isLetter, !before.isDigit else { continue }
       var cursor = LineCursor(start..<line.count)
       guard let time = stamps.read(line, &cursor), time.end >= clock + 8 else { continue }
       // `03/04/2026` does not say which is the month.
@@ -70,6 +71,12 @@ struct LooseTime {
       return isAmbiguous ? nil : Self(time, from: start)
     }
     return nil
+  }
+
+  /// No date has a bracket, as stands before that of an access log.
+  private static func earliestDate(in line: Span<UInt8>, before clock: Int) -> Int {
+    let first: Int = max(0, clock - longestDate)
+    return (first..<clock).last { line[$0] == UInt8(ascii: "[") } ?? first
   }
 
   /// Identifiers have ten digits, too, so only the years 2017 to 2039 count.

@@ -4,7 +4,7 @@ import Model
 /// server, of a driver or of failure, and a line that repeats may be a success.
 ///
 /// Its lines are held back until it behaves like a client, so that other services give no events.
-final class OutsideLog {
+struct OutsideLog {
   /// A line that becomes an event.
   struct Line {
     /// Nil for the current line as its parser has read it.
@@ -72,7 +72,7 @@ final class OutsideLog {
   /// The lines that become events now, the current one last.
   ///
   /// `mayHaveMessage` is false if the line has no literal of any message.
-  func read(
+  mutating func read(
     _ line: inout LineContext,
     _ found: Recognition,
     hits: LiteralSearch.Hits,
@@ -115,7 +115,7 @@ final class OutsideLog {
     let isIndented: Bool
   }
 
-  private func note(
+  private mutating func note(
     _ traits: inout LineTraits,
     of line: LineContext,
     _ template: LineTemplate,
@@ -142,14 +142,14 @@ final class OutsideLog {
       || line.bytes.starts(with: "The above exception was".utf8)
   }
 
-  private func hold(_ line: Line, isOwnFailure: Bool) {
+  private mutating func hold(_ line: Line, isOwnFailure: Bool) {
     if isOwnFailure { held.ownFailures.append(line) } else { held.answers.append(line) }
     if held.ownFailures.count > Self.mostHeld { held.ownFailures.removeFirst() }
     if held.answers.count > Self.mostHeld { held.answers.removeFirst() }
   }
 
   /// The lines that have waited, once the source is a client.
-  private func released() -> [Line] {
+  private mutating func released() -> [Line] {
     guard isClient, series.hasHeldLines || !held.answers.isEmpty || !held.ownFailures.isEmpty else { return [] }
     defer { held = ([], []) }
     return (series.release() + held.answers + held.ownFailures).sorted { $0.reading.arrival < $1.reading.arrival }
@@ -163,7 +163,7 @@ final class OutsideLog {
   }
 
   /// Nil if the line tells of no attempt, of one that has its event, or of a success, which its series holds.
-  private func attempt(
+  private mutating func attempt(
     in current: inout Current,
     _ message: (slot: Int32, rule: Dispatcher.Rule)?,
     _ words: ClientWords,
@@ -201,7 +201,7 @@ final class OutsideLog {
   }
 
   /// psql's answer, or a driver's line that is no attempt; nil for a line without an event.
-  private func success(_ line: LineContext, _ kind: EventKind?) -> LineReading? {
+  private mutating func success(_ line: LineContext, _ kind: EventKind?) -> LineReading? {
     guard let kind else {
       record.isIgnored = true
       return nil
@@ -214,7 +214,7 @@ final class OutsideLog {
   }
 
   /// Nil if the line belongs to an attempt for which another line has said as much.
-  private func error(
+  private mutating func error(
     _ current: inout Current,
     _ detail: FailureDetail,
     _ message: (slot: Int32, rule: Dispatcher.Rule)?,
@@ -252,7 +252,7 @@ final class OutsideLog {
     return Line(slot: message?.slot ?? words.unreached, reading: reading, series: key.rawValue)
   }
 
-  private func noteFailedAttempt(_ current: inout Current, _ finder: inout TraitFinder) {
+  private mutating func noteFailedAttempt(_ current: inout Current, _ finder: inout TraitFinder) {
     // A server's or an agent's own log has these words, too.
     let isQuoted = current.role == .server && !current.traits.has(.namesDriver, &finder) && !series.hasSteadySeries
     if !isQuoted { answers += 1 }
@@ -263,7 +263,8 @@ final class OutsideLog {
 
   // MARK: - The client's own words
 
-  private func ownFailure(_ current: inout Current, _ words: ClientWords, _ finder: inout TraitFinder) -> Line? {
+  private mutating func ownFailure(_ current: inout Current, _ words: ClientWords, _ finder: inout TraitFinder) -> Line?
+  {
     let isUnconnected =
       current.traits.has(.connectionError, &finder) && !current.traits.has(.namesOtherMatter, &finder)
     guard record.detail == nil, !current.isIndented, !isInOtherLibrary, case let reading = dated(current.line) else {
@@ -280,7 +281,8 @@ final class OutsideLog {
   }
 
   /// Adds a line to its series; only a total that stands still is returned, as a failure.
-  private func repetition(_ current: inout Current, _ words: ClientWords, _ finder: inout TraitFinder) -> Line? {
+  private mutating func repetition(_ current: inout Current, _ words: ClientWords, _ finder: inout TraitFinder) -> Line?
+  {
     let total: Double? = current.traits.value(of: .goodTotal, &finder).flatMap { Double($0) }
     guard !current.template.isEmpty, record.detail == nil || total != nil else { return nil }
     let isWorded = total != nil || current.traits.has(.saysSuccess, &finder)
@@ -322,7 +324,7 @@ final class OutsideLog {
     return current.traits.has(.saysWrite, &finder) || current.traits.has(.namesPostgres, &finder)
   }
 
-  private func endAttempt() {
+  private mutating func endAttempt() {
     record = Record(number: record.number)
     errors = AttemptCounter()
     if !failures.isEmpty { failures = [:] }

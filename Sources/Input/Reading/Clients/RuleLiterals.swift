@@ -5,27 +5,11 @@ import Model
 ///
 /// A line without any of them means nothing to the parsers, whatever its head is.
 final class RuleLiterals {
-  private struct Entry {
-    /// Eight bytes of a literal; 0 for an empty place.
-    var key: UInt64 = 0
-    /// The literal's first eight bytes, which tell most literals with the same key apart.
-    var beginning: UInt64 = 0
-    /// In `longLiterals`.
-    var literal: Int32 = 0
-    /// Where the key begins in the literal.
-    var shift: Int32 = 0
-  }
-
-  /// Those of the traits, and the rules' literals that are too short for `entries`.
+  /// Those of the traits, and the rules' literals that are too short for `longLiterals`.
   private let shortLiterals: LiteralSearch
-  private var longLiterals: [[UInt8]] = []
-  /// An open hash table.
-  ///
-  /// Each literal is in it with `step` shifts in a row, so that a search can advance by so many bytes.
-  private var entries: [Entry] = Array(repeating: Entry(), count: 1 << tableBits)
-  private var filter = KeyFilter()
+  private let longLiterals: LongLiteralSearch
   /// The groups that every line is taken to have, as one of their messages needs no literal.
-  private var unconditional: Groups = 0
+  private let unconditional: Groups
 
   typealias Groups = LiteralSearch.Groups
 
@@ -41,123 +25,91 @@ final class RuleLiterals {
   private static var level: Groups { TraitFinder.firstSpareGroup }
   /// The group of the literals that may matter behind any head.
   ///
-  /// Those above it are of one group of messages each.
+  /// Above it, each group of messages has one group for its prefixes and one for its inner literals.
   private static var certain: Groups { level << 1 }
-  private static var mostGroups: Int { certain.leadingZeroBitCount }
+  private static var mostGroups: Int { certain.leadingZeroBitCount / 2 }
 
   /// Making the tables takes as long as reading so many lines without them.
   static let fewestLines: Int = 1000
-  private static var tableBits: Int { 16 }
-  private static var step: Int { 4 }
-  private static var keyLength: Int { 8 }
   /// The words that make a line worth a remark, or show a server's head, whatever its message is.
   private static let levels: [String] = [
     "warn", "error", " err ", " wrn ", " ftl ", "fatal", "panic", "critical", "alert", "emerg", "log:  ", "traceback (",
   ]
 
-  init(_ catalogue: ParserCatalogue, besides traits: [(text: [UInt8], group: Groups)]) {
+  init(_ catalogue: ParserCatalogue, besides traits: [LiteralSearch.Literal]) {
     let tables: ParserTables = catalogue.tables
     var texts: [[UInt8]: Groups] = [:]
-    var words: [String] = []
+    var (words, unconditional): ([String], Groups) = ([], 0)
     let groups: [TableGroup] = tables.items(of: tables.lists.groups)
+    // Without a head, a prefix stands at the line's start, where it needs no search; only a proxy's may follow a time.
+    let headless: Int = groups.count - 1
+    unconditional |= Self.group(ofMessages: headless, isInner: false)
     for (number, group) in groups.enumerated() {
-      let literals: [TableLiteral] =
-        tables.items(of: group.beginnings.literals) + tables.items(of: group.inner.literals)
-      for literal in literals where Self.matters(literal.owner, catalogue) {
-        texts[tables.items(of: literal.text), default: 0] |= Self.group(ofMessages: number)
+      for (index, isInner) in [(group.beginnings, false), (group.inner, true)] {
+        // An index has each literal once for every shift.
+        for literal in tables.items(of: index.literals) where literal.shift == 0 {
+          let isAtStart: Bool = !isInner && number == headless && Self.role(of: literal.owner, catalogue) != .proxy
+          guard !isAtStart, Self.matters(literal.owner, catalogue) else { continue }
+          texts[tables.items(of: literal.text), default: 0] |= Self.group(ofMessages: number, isInner: isInner)
+        }
       }
       for slot: Int32 in tables.items(of: group.unconditional) where tables.message(slot).routine != .noise {
         let message: TableMessage = tables.message(slot)
         let levels: [String] = catalogue.components[Int(message.component)].messages[Int(message.index)].levels
         words += levels.map { " \($0) " }
-        if levels.isEmpty { unconditional |= Self.group(ofMessages: number) }
+        if levels.isEmpty { unconditional |= Self.group(ofMessages: number, isInner: true) }
       }
     }
     for sign: TableSign in tables.items(of: tables.lists.signs) {
       texts[tables.items(of: sign.longest), default: 0] |= Self.certain
     }
-    let (short, long) = texts.partitioned { $0.key.count >= Self.keyLength + Self.step - 1 }
-    let fits: Bool = long.count * Self.step < entries.count / 2 && groups.count <= Self.mostGroups
+    let (short, long) = texts.partitioned { $0.key.count >= LongLiteralSearch.shortestLiteral }
+    let fits: Bool = groups.count <= Self.mostGroups
     if !fits || short.contains(where: { $0.key.count < TraitDefinition.shortestLiteral }) {
       unconditional = Self.certain
     }
-    let searched = short.filter { $0.key.count >= TraitDefinition.shortestLiteral }.map {
-      (text: $0.key, group: $0.value)
+    self.unconditional = unconditional
+    var searched: [LiteralSearch.Literal] = traits
+    for (text, group) in short where text.count >= TraitDefinition.shortestLiteral {
+      searched.append(LiteralSearch.Literal(text, group: group, .exact))
     }
-    let levels = Self.levels.map { (text: Array($0.utf8), group: Self.level) }
-    shortLiterals = LiteralSearch(traits + searched + levels + words.map { (Array($0.utf8), Self.level) })
-    for (text, _) in long where fits { add(text) }
+    searched += Self.levels.map { LiteralSearch.Literal($0.utf8, group: Self.level, .wordsInAnyCase) }
+    searched += words.map { LiteralSearch.Literal($0.utf8, group: Self.level, .words) }
+    shortLiterals = LiteralSearch(searched)
+    longLiterals = LongLiteralSearch(long.map(\.key))
   }
 
-  private static func group(ofMessages number: Int) -> Groups { certain << (1 + number) }
+  private static func group(ofMessages number: Int, isInner: Bool) -> Groups {
+    certain << (1 + 2 * number + (isInner ? 1 : 0))
+  }
 
   /// Noise shows nothing, unless a rule names it or it shows which program writes the source.
   private static func matters(_ slot: Int32, _ catalogue: ParserCatalogue) -> Bool {
     let message: TableMessage = catalogue.tables.message(slot)
-    let role: ComponentRole = catalogue.components[Int(message.component)].component.role
-    return message.routine != .noise || message.rules.count > 0 || [.proxy, .operation, .client].contains(role)
+    let showsProgram: Bool = [.proxy, .operation, .client].contains(role(of: slot, catalogue))
+    return message.routine != .noise || message.rules.count > 0 || showsProgram
+  }
+
+  private static func role(of slot: Int32, _ catalogue: ParserCatalogue) -> ComponentRole {
+    catalogue.components[Int(catalogue.tables.message(slot).component)].component.role
   }
 
   /// The traits' literals in a line, and how much of the parsers it needs.
   ///
   /// Short literals such as `GET /` stand in many lines, so they count only where `mayFit` their group of messages.
-  func search(_ line: LineText, mayFit: (Int) -> Bool) -> (traits: LiteralSearch.Hits, need: Need) {
+  func search(_ line: LineText, mayFit: (_ group: Int, _ hasInnerLiteral: Bool) -> Bool) -> (
+    traits: LiteralSearch.Hits, need: Need
+  ) {
     var traits: LiteralSearch.Hits = shortLiterals.hits(in: line.bytes.span)
     let groups: Groups = traits.groups | unconditional
     traits.groups = groups & (Self.level - 1) | TraitFinder.unconditional
-    guard groups & Self.certain == 0, !hasLongLiteral(in: line) else { return (traits, .everything) }
+    guard groups & Self.certain == 0, !longLiterals.occurs(in: line.bytes.span) else { return (traits, .everything) }
     var ofMessages: Groups = groups >> (Self.certain.trailingZeroBitCount + 1)
     while ofMessages != 0 {
-      if mayFit(ofMessages.trailingZeroBitCount) { return (traits, .everything) }
+      let place: Int = ofMessages.trailingZeroBitCount
+      if mayFit(place / 2, !place.isMultiple(of: 2)) { return (traits, .everything) }
       ofMessages &= ofMessages - 1
     }
     return (traits, groups & Self.level == 0 ? .nothing : .head)
   }
-
-  /// The keys are from the middle of the text, as many begin alike.
-  private func add(_ text: [UInt8]) {
-    let first: Int = (text.count - Self.keyLength - Self.step + 1) / 2
-    for shift in first..<first + Self.step {
-      let key: UInt64 = text[shift..<shift + Self.keyLength].reversed().reduce(0) { $0 << 8 | UInt64($1) }
-      filter.insert(key)
-      var place: Int = Self.place(of: key)
-      while entries[place].key != 0 { place = (place + 1) % entries.count }
-      entries[place] = Entry(
-        key: key,
-        beginning: text.span.word(at: 0),
-        literal: Int32(longLiterals.count),
-        shift: Int32(shift)
-      )
-    }
-    longLiterals.append(text)
-  }
-
-  private func hasLongLiteral(in line: LineText) -> Bool {
-    let words: [UInt64] = filter.words
-    let keys: Span<UInt64> = words.span
-    var position = 0
-    while position + Self.keyLength <= line.count {
-      let key: UInt64 = line.bytes.span.word(at: position)
-      if KeyFilter.mayContain(key, in: keys), hasLiteral(withKey: key, at: position, in: line) { return true }
-      position += Self.step
-    }
-    return false
-  }
-
-  @inline(never)
-  private func hasLiteral(withKey key: UInt64, at position: Int, in line: LineText) -> Bool {
-    var place: Int = Self.place(of: key)
-    while case let entry = entries[place], entry.key != 0 {
-      let start: Int = position - Int(entry.shift)
-      if entry.key == key, line.bytes.span.word(at: start) == entry.beginning {
-        let literal: [UInt8] = longLiterals[Int(entry.literal)]
-        if line.bytes.span.has(literal.span, at: start) { return true }
-      }
-      place = (place + 1) & (entries.count - 1)
-    }
-    return false
-  }
-
-  @inline(__always)
-  private static func place(of key: UInt64) -> Int { Int((key &* 0xC2B2_AE3D_27D4_EB4F) >> UInt64(64 - tableBits)) }
 }

@@ -31,11 +31,12 @@ struct RemarkReader {
     "DETAIL": .reason, "HINT": .reason, "CONTEXT": .statement, "STATEMENT": .statement, "QUERY": .statement,
   ]
 
-  /// Whether the next line is read without regard to earlier ones.
-  var isAtRest: Bool { record == nil && !isInTraceback }
   var awaitsReason: Bool { record != nil }
   /// The line whose record the current one continues.
   var continued: Int? { continuation == nil ? nil : record?.line }
+
+  /// Whether the earlier lines give a line no meaning; of a traceback, only the exception behind the frames counts.
+  func ignores(_ line: LineText) -> Bool { record == nil && (!isInTraceback || line.bytes[0].isBlank) }
 
   /// Places a line after the earlier ones; `named` is the component that the framing names, or -1.
   mutating func begin(

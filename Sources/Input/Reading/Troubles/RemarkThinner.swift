@@ -3,9 +3,20 @@ import Model
 /// Keeps a flood of one source's remarks from filling the memory: after the first ones of a kind, most are only counted.
 struct RemarkThinner {
   private struct Series {
-    var count = 0
-    var skipped = 0
-    var keptAt: Int64 = 0
+    private var count = 0
+    private var skipped = 0
+    private var keptAt: Int64 = 0
+
+    mutating func take(at time: Int64) -> FoldedRun? {
+      count += 1
+      let pause: Int64 = abs(time - keptAt)
+      guard count <= first || pause >= interval.milliseconds || skipped >= interval.lines else {
+        skipped += 1
+        return nil
+      }
+      keptAt = time
+      return FoldedRun(count: exchange(&skipped, with: 0), milliseconds: pause)
+    }
   }
 
   private var series: [UInt64: Series] = [:]
@@ -19,15 +30,6 @@ struct RemarkThinner {
   /// Only kinds that are `isKnown` are bounded in number.
   mutating func take(_ kind: UInt64, isKnown: Bool, at time: Int64) -> FoldedRun? {
     let key = isKnown || series.count < Self.mostSeries || series[kind] != nil ? kind : 0
-    var own = series[key] ?? Series()
-    defer { series[key] = own }
-    own.count += 1
-    let pause = abs(time - own.keptAt)
-    guard own.count <= Self.first || pause >= Self.interval.milliseconds || own.skipped >= Self.interval.lines else {
-      own.skipped += 1
-      return nil
-    }
-    own.keptAt = time
-    return FoldedRun(count: exchange(&own.skipped, with: 0), milliseconds: pause)
+    return series[key, default: Series()].take(at: time)
   }
 }

@@ -14,8 +14,6 @@ final class RuleMatcher {
   let hasUsersSigns: Bool
   /// The programs whose output gets into each other's logs without a head.
   let nodeScope: UInt64
-  /// False while the current line is known to have no literal of any sign.
-  var mayHaveSigns: Bool = true
 
   init(_ catalogue: ParserCatalogue, _ dispatcher: Dispatcher) {
     (self.catalogue, tables) = (catalogue, catalogue.tables)
@@ -63,11 +61,8 @@ final class RuleMatcher {
     let level = isCell && record.level >= 0 ? catalogue.components[record.component].levels[Int(record.level)].word : ""
     let plain = isCell ? OwnedText(Array("\(level):  ".utf8) + record.text.bytes.prefix(TableSign.reach)) : nil
     defer { withExtendedLifetime(plain) {} }
-    let own = signs(
-      in: plain?.text ?? line,
-      message: record.text,
-      programs | SignScope.reasons | SignScope.graveReasons
-    )
+    let scope: UInt64 = programs | SignScope.reasons | SignScope.graveReasons
+    let own: [RuleMatch] = record.mayHaveSigns ? signs(in: plain?.text ?? line, message: record.text, scope) : []
     let further =
       own
       + (role == .server || record.isClaimed && tables.message(record.slot).component == server ?? -1
@@ -76,10 +71,12 @@ final class RuleMatcher {
   }
 
   func usersMatches(of record: Recognition, _ line: LineText, programs: UInt64) -> [RuleMatch] {
-    hasUsersSigns ? signs(in: line, message: record.text, programs).filter(\.rule.isUsers) : []
+    guard hasUsersSigns, record.mayHaveSigns else { return [] }
+    return signs(in: line, message: record.text, programs).filter(\.rule.isUsers)
   }
 
   func hasSign(_ record: Recognition, _ line: LineText, _ scope: UInt64) -> Bool {
+    guard record.mayHaveSigns else { return false }
     let text = tables.head(record.head).isRecord ? record.text : line
     return tables.hasSign(inMessageAt: text.offset(of: record.text), of: text.bytes.span, scope: scope)
   }
@@ -104,8 +101,7 @@ final class RuleMatcher {
   }
 
   private func signs(in line: LineText, message: LineText, _ scope: UInt64) -> [RuleMatch] {
-    guard mayHaveSigns else { return [] }
-    return tables.signs(in: line.bytes.span, message: line.offset(of: message), scope: scope).map { number in
+    tables.signs(in: line.bytes.span, message: line.offset(of: message), scope: scope).map { number in
       if let known = ofSigns[number] { return known }
       let sign: TableSign = tables[tables.lists.signs, Int(number)]
       let (rule, position) = (rule(sign.rule), Int(sign.position))

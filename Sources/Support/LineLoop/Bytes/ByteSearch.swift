@@ -98,6 +98,19 @@ extension SIMD16<UInt8> {
         equalTo: unsafeBitCast(_mm_max_epu8(_mm_xor_si128(register, text.register), most.register), to: Self.self)
       )
     }
+
+    /// 0xFF in each byte that lies in a range, and 0 in the others.
+    @inline(__always)
+    private func marks(in range: ClosedRange<UInt8>) -> SIMD2<UInt64> {
+      let offset = _mm_sub_epi8(register, _mm_set1_epi8(CChar(bitPattern: range.lowerBound)))
+      let most = _mm_set1_epi8(CChar(bitPattern: range.upperBound &- range.lowerBound))
+      return unsafeBitCast(_mm_cmpeq_epi8(_mm_min_epu8(offset, most), offset), to: SIMD2<UInt64>.self)
+    }
+
+    @inline(__always)
+    private static func bits(of marks: SIMD2<UInt64>) -> UInt32 {
+      UInt32(truncatingIfNeeded: _mm_movemask_epi8(unsafeBitCast(marks, to: __m128i.self)))
+    }
   #else
     @inline(__always)
     func bits(equalTo other: Self) -> UInt32 { Self.bits(of: self .== other) }
@@ -109,15 +122,42 @@ extension SIMD16<UInt8> {
     @inline(__always)
     func bits(near text: Self, within most: Self) -> UInt32 { Self.bits(of: (self ^ text) .<= most) }
 
+    /// 0xFF in each byte that lies in a range, and 0 in the others.
+    @inline(__always)
+    private func marks(in range: ClosedRange<UInt8>) -> SIMD2<UInt64> {
+      unsafeBitCast((self &- range.lowerBound) .<= range.upperBound &- range.lowerBound, to: SIMD2<UInt64>.self)
+    }
+
     @inline(__always)
     private static func bits(of mask: SIMDMask<SIMD16<Int8>>) -> UInt32 {
-      let halves: SIMD2<UInt64> = unsafeBitCast(mask, to: SIMD2<UInt64>.self)
+      bits(of: unsafeBitCast(mask, to: SIMD2<UInt64>.self))
+    }
+
+    @inline(__always)
+    private static func bits(of halves: SIMD2<UInt64>) -> UInt32 {
       func gathered(_ half: UInt64) -> UInt32 {
         UInt32(((half.littleEndian & 0x8080_8080_8080_8080) &* 0x2_0408_1020_4081) >> 56)
       }
       return gathered(halves[0]) | gathered(halves[1]) << 8
     }
   #endif
+
+  @inline(__always) private var halves: SIMD2<UInt64> { unsafeBitCast(self, to: SIMD2<UInt64>.self) }
+  @inline(__always) private static var blanks: SIMD2<UInt64> { SIMD2(repeating: 0x2020_2020_2020_2020) }
+  @inline(__always)
+  private var letterMarks: SIMD2<UInt64> { unsafeBitCast(halves | Self.blanks, to: Self.self).marks(in: 0x61...0x7A) }
+
+  /// Bytes beyond ASCII count as letters.
+  @inline(__always) var letterBits: UInt32 { Self.bits(of: letterMarks | halves) }
+  @inline(__always) var digitBits: UInt32 { Self.bits(of: marks(in: 0x30...0x39)) }
+
+  /// As two little-endian numbers, in which capitals are small letters, and other ASCII characters but digits are blanks.
+  @inline(__always)
+  var foldedWords: (low: UInt64, high: UInt64) {
+    let beyondASCII: SIMD2<UInt64> = halves & marks(in: 0x80...0xFF)
+    let folded: SIMD2<UInt64> = halves & (letterMarks | marks(in: 0x30...0x39)) | beyondASCII | Self.blanks
+    return (folded[0].littleEndian, folded[1].littleEndian)
+  }
 }
 
 extension ShortText {

@@ -23,6 +23,17 @@ extension ParserTables {
     return firstWithoutPrefix(of: number, before: first, in: text, level: level, head: head, patterns)
   }
 
+  /// Whether a message with a prefix matches, for a text that is known to have no inner literal.
+  public func hasMessageWithPrefix(
+    of number: Int,
+    in text: Span<UInt8>,
+    level: UInt64,
+    head: UInt64,
+    _ patterns: any MessagePatterns
+  ) -> Bool {
+    firstPrefix(in: group(number).beginnings, of: text, level: level, head: head, patterns) != nil
+  }
+
   @inline(__always)
   private func firstPrefix(
     in index: LiteralIndex,
@@ -90,16 +101,25 @@ extension ParserTables {
   ) {
     withItems(starts) { starts in
       var position: Int = first
-      while position >= 0, position <= text.count &- 4 {
-        let bucket: Int = LiteralIndex.bucket(of: UInt64(text.halfWord(at: position)), among: starts.count &- 1)
-        var item: Int32 = starts[bucket]
-        while item < starts[bucket &+ 1] {
-          guard visit(position, Int(item)) else { return }
-          item &+= 1
-        }
-        position &+= step
+      while let (place, items) = Self.nextBucket(in: text, from: position, step: step, starts: starts) {
+        for item in items { guard visit(place, Int(item)) else { return } }
+        position = place &+ step
       }
     }
+  }
+
+  /// The next position whose bucket is not empty; a function of its own, so that its loop stays in registers.
+  @inline(never)
+  private static func nextBucket(in text: Span<UInt8>, from first: Int, step: Int, starts: Span<Int32>) -> (
+    position: Int, items: Range<Int32>
+  )? {
+    var position: Int = first
+    while position >= 0, position <= text.count &- 4 {
+      let bucket: Int = LiteralIndex.bucket(of: UInt64(text.halfWord(at: position)), among: starts.count &- 1)
+      if starts[bucket] < starts[bucket &+ 1] { return (position, starts[bucket]..<starts[bucket &+ 1]) }
+      position &+= step
+    }
+    return nil
   }
 
   @inline(__always)
