@@ -74,6 +74,19 @@ struct BusyClientTests {
     #expect(stories[0] == stories[1])
   }
 
+  @Test(
+    "The application's other errors change no count of failed writes",
+    arguments: ["@t ERROR request @n: the coupon has expired", "@t ERROR could not update the thumbnail"],
+    [0.3, 0.7, 2.9]
+  )
+  func otherErrors(text: String, pause: Double) throws {
+    let quiet = ApplicationLog(failoverAt: 100).saying(every: 1, in: 1..<101, Self.written)
+      .saying(every: 1, in: 101..<126, "@t ERROR write @n failed").saying(every: 1, in: 126..<360, Self.written)
+    let busy = quiet.saying(every: pause, in: 1.05..<359.9, text)
+    let counts = try [busy, quiet].map { try $0.report().incidents.map(\.impact.failedWrites) }
+    #expect(counts[0] == counts[1] && counts[1] == [25])
+  }
+
   @Test("The number of errors changes nothing", .slow, arguments: [359.0, 250])
   func repeatedErrors(end: Double) throws {
     func log(errorsEvery pause: Double) -> ApplicationLog {

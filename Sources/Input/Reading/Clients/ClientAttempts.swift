@@ -26,7 +26,7 @@ struct ClientAttempts {
     let (unanswered, answers) = failed.partitioned { $0.isAnswerOfServer && !$0.isRefusedLogin }
     let errors = unanswered.filter { $0.kind != .clientFailed }
     let inOwnWords = unanswered.filter { $0.kind == .clientFailed && !$0.shows(.namesOtherMatter) }
-    let wordings = Dictionary(grouping: inOwnWords) { $0.mayBeAboutWrite ? 0 : LineTemplate(of: $0).words }
+    let wordings = Dictionary(grouping: inOwnWords) { $0.isAboutDatabase ? 0 : LineTemplate(of: $0).words }
     func substitutes(for good: Successes) -> [Event] { good.substitutes(among: Array(all.values), besides: failed) }
     let best =
       series.filter { $0.stops(during: errors.isEmpty ? $0.failures(among: wordings) : errors) }.max {
@@ -36,7 +36,7 @@ struct ClientAttempts {
       ?? series.filter { good in given == .writes && failed.allSatisfy { good.place(of: $0) == 0 } }
       .max { $0.rank < $1.rank }
 
-    let own = best?.failures(among: wordings) ?? inOwnWords
+    let own = Self.firstOfEachAttempt(best?.failures(among: wordings) ?? inOwnWords, beside: best)
     // An error of one statement is the application's own matter, until no statement succeeds any more.
     let refusals = best?.stalls(among: answers) ?? []
     let isRefusedByDatabase = !refusals.isEmpty || own.count(where: \.isInWordsOfDatabase) > 2
@@ -97,6 +97,16 @@ struct ClientAttempts {
     outsider = Outsider(given ?? (isOthers || provesNothing ? .unrelated : use), isTied: isTied || isNamed || isBare)
   }
 
+  /// Only now is it known which wordings are about attempts; earlier, an unrelated error would have stood for one.
+  private static func firstOfEachAttempt(_ failures: [Event], beside good: Successes?) -> [Event] {
+    failures.chunked { good?.place(of: $0) == good?.place(of: $1) }.flatMap { run -> [Event] in
+      var counter = AttemptCounter()
+      return run.filter {
+        $0.shows(.goodTotal) || $0.shows(.connectionError) || counter.begins(LineTemplate(of: $0), at: $0.time)
+      }
+    }
+  }
+
   /// For each pause after an error, the last total that has grown within it, which shows that the client worked.
   private static func grownTotals(in lines: [Event], among errors: [Event]) -> [Event] {
     let totals: [Event] = lines.filter { $0.kind == .clientSucceeded && $0.shows(.goodTotal) }
@@ -142,9 +152,7 @@ struct ClientAttempts {
 extension Event {
   fileprivate var isInWordsOfDatabase: Bool { shows(.namesPostgres) || shows(.namesDriver) }
 
-  fileprivate var mayBeAboutWrite: Bool {
-    isInWordsOfDatabase || shows(.connectionError) || shows(.saysWrite) || shows(.goodTotal)
-  }
+  fileprivate var isAboutDatabase: Bool { isInWordsOfDatabase || shows(.connectionError) || shows(.goodTotal) }
 
   fileprivate var isSuccess: Bool {
     kind == .clientSucceeded || kind == .clientWriteSucceeded || kind == .clientReadSucceeded

@@ -275,7 +275,8 @@ struct OutsideLog {
     if !isClient {
       ownShape.isClient = refusedConnections >= Self.proof || reading.time.map(series.isAnyOverdue) == true
     }
-    let key: UInt64 = (isUnconnected ? FailureSeries.connection : .other).rawValue
+    guard isUnconnected else { return Line(slot: words.failed, reading: reading, series: FailureSeries.other.rawValue) }
+    let key: UInt64 = FailureSeries.connection.rawValue
     guard failures[key, default: AttemptCounter()].begins(current.template, at: reading.time) else { return nil }
     return Line(slot: words.failed, reading: reading, series: key)
   }

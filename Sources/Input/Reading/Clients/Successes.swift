@@ -18,6 +18,8 @@ struct Successes {
   private static let shortestBreak: Int64 = 5000
   /// Fewer lines may be those with which a client ends or starts.
   private static let fewestSubstitutes = 3
+  /// A failure that is so many times as frequent while successes are missing is about them.
+  private static let clearRise: Int64 = 3
   /// Among random arrivals, one gap in 4,096 is so many times as long as their median.
   private static let stepsBeyondChance: Int64 = 12
 
@@ -69,13 +71,26 @@ struct Successes {
   /// The failures in a client's own words that may be about these attempts, from its failures by their templates.
   ///
   /// An error that is also logged while nothing is missing is the application's own matter. Key 0 has those that name
-  /// a write or a connection.
+  /// the database or a connection.
   func failures(among wordings: [UInt64: [Event]]) -> [Event] {
     wordings.filter { key, lines in
       guard key != 0 else { return true }
+      guard !lines[0].shows(.saysWrite) else { return !areUsual(lines) }
       let inGaps = lines.count { isMissing(at: place(of: $0)) }
       return inGaps * 4 >= lines.count * 3 && (isRegular || inGaps >= Self.fewestSubstitutes)
     }.values.joined().sorted { $0.arrival < $1.arrival }
+  }
+
+  /// Whether failures come about as often while writes work, as "could not update the thumbnail" does.
+  private func areUsual(_ failures: [Event]) -> Bool {
+    let besideWrites: Int = failures.count { !isMissing(at: place(of: $0)) }
+    guard besideWrites >= Self.fewestSubstitutes else { return false }
+    let (working, missing) = lines.adjacentPairs().partitioned { $1.folded == nil && Self.step($0, $1) > longestStep }
+    let overhang: Int64 =
+      failures.last.map { place(of: $0) == lines.count ? Self.step(lines[lines.count - 1], $0) : 0 } ?? 0
+    let workingTime: Int64 = working.map(Self.step).reduce(0, +)
+    let missingTime: Int64 = max(rhythm, missing.map(Self.step).reduce(overhang, +))
+    return Int64(failures.count - besideWrites) * workingTime < Int64(besideWrites) * missingTime * Self.clearRise
   }
 
   /// The answers of the server that come in place of several successes in a row.
