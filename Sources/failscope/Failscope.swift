@@ -11,34 +11,18 @@ struct Failscope: ParsableCommand {
       failscope [<options>] [<path> ...]
       failscope <subcommand> ...
       """,
-    discussion: """
-        docker compose logs | failscope        explain piped logs
-        failscope analyze incident/            explain a saved incident
-        failscope incident/ --format summary   write a summary for a ticket
-      """,
+    discussion: introduction,
     version: Version.current,
-    groupedSubcommands: [
-      CommandGroup(
-        name: "Everyday",
-        subcommands: [AnalyzeCommand.self, CheckCommand.self, TailCommand.self, KubeCommand.self, ExplainCommand.self]
-      ),
-      CommandGroup(
-        name: "Review",
-        subcommands: [
-          TimelineCommand.self, EventsCommand.self, DiffCommand.self, StatsCommand.self, BundleCommand.self,
-        ]
-      ),
-      CommandGroup(name: "Prevention", subcommands: [AuditCommand.self, MonitorCommand.self]),
-      CommandGroup(
-        name: "Integration",
-        subcommands: [HostScriptCommand.self, ParsersCommand.self, SchemaCommand.self, MCPCommand.self]
-      ),
+    subcommands: [
+      AnalyzeCommand.self, TimelineCommand.self, TailCommand.self, CheckCommand.self, ExplainCommand.self,
+      KubeCommand.self, EventsCommand.self, DiffCommand.self, StatsCommand.self, BundleCommand.self,
+      AuditCommand.self, MonitorCommand.self, HostScriptCommand.self, ParsersCommand.self, SchemaCommand.self,
+      MCPCommand.self,
     ],
     defaultSubcommand: AnalyzeCommand.self
   )
 
-  /// Follows the subcommands in `--help`; as the discussion, it would stand before them.
-  static let helpEnding: String = """
+  private static let introduction: String = """
     failscope reads the logs of Patroni, PostgreSQL, etcd, HAProxy and PgBouncer.
     It says what failed and why, how long writes failed, whether data was lost, and
     what to do next. It never runs what it recommends. It only reads, except that
@@ -46,26 +30,45 @@ struct Failscope: ParsableCommand {
 
     If HAProxy or your client prints no times, add --timestamps to
     'docker compose logs', or use --compose.
+    """
+
+  /// Replaces ArgumentParser's text for `--help`, which describes every subcommand and does not fit two screens.
+  ///
+  /// The other subcommands are not hidden with `shouldDisplay`, as completion and the manual pages would lose them.
+  static let overview: String = """
+    \(introduction)
+
+    USAGE: failscope [<options>] [<path> ...]
+           failscope <subcommand> ...
+
+    SUBCOMMANDS:
+      analyze (default)  Report what failed, why, and what to do next.
+      timeline           List the events of each incident, for a post-mortem.
+      tail               Follow the logs and report incidents as they happen.
+      check              Query the running cluster, and say what to do now.
+      explain            Explain a code or term in a report, or a log line.
+
+    OTHER SUBCOMMANDS:
+      Fetch logs         kube, host-script
+      Review and share   events, diff, stats, bundle
+      Test a cluster     audit, monitor
+      Integrate          parsers, schema, mcp
+
+    'failscope help <subcommand>' describes a subcommand and its options.
+    'failscope help analyze' also lists environment variables and files.
+    'failscope --version' prints the version.
 
     EXAMPLES:
+      docker compose logs | failscope
+      docker compose logs -f | failscope
       failscope --compose
       failscope check --compose
-      docker compose logs -f | failscope
-      failscope ssh://db1 ssh://db2 ssh://db3 --since 2h --sudo
+      failscope incident.log --format summary
       failscope incident.log --output report.html
+      failscope ssh://db1 ssh://db2 ssh://db3 --since 2h --sudo
       failscope --generate-completion-script bash > failscope.bash
 
     \(ExitStatus.table(option: "--fail-on"))
-
-    ENVIRONMENT AND FILES:
-      NO_COLOR, TERM=dumb          no colours
-      COLUMNS                      width of a report that is not on a terminal
-      PAGER                        program that shows 'analyze --full'
-      ~/.config/failscope/parsers  your own parser files; $XDG_CONFIG_HOME is
-                                   used instead of ~/.config if it is set
-      ~/.cache/failscope           when containers ended and started, and the
-                                   lost commits that 'check' has counted; or in
-                                   $XDG_CACHE_HOME
     """
 
   /// Printed if the program is started without arguments on a terminal.

@@ -53,7 +53,7 @@ enum Program {
     }
     let columns = System.columns(of: System.standardOutput)
     var text = Failscope.fullMessage(for: error, columns: columns ?? 80)
-    if text == Failscope.helpMessage(columns: columns ?? 80) { text += "\n\n" + Failscope.helpEnding }
+    if text == Failscope.helpMessage(columns: columns ?? 80) { text = Failscope.overview }
     if arguments.first?.hasPrefix("--generate-completion-script") == true {
       text = CompletionScript.withDefaultCommand(text)
     }

@@ -1,3 +1,4 @@
+import JSON
 import Model
 import TestSupport
 import Testing
@@ -18,11 +19,25 @@ struct HelpTests {
     }
   }
 
+  @Test("the help fits two screens and names every subcommand", arguments: ["help", "--help", "-h"])
+  func overview(line: String) throws {
+    let output: String = try failscope(line).output
+    let lines: [Substring] = output.dropLast().split(separator: "\n", omittingEmptySubsequences: false)
+    #expect(lines.count <= 46)
+    #expect(lines.allSatisfy { $0.count <= 80 })
+    let listing: ArraySlice<Substring> = lines.drop { $0 != "SUBCOMMANDS:" }.prefix { !$0.hasPrefix("'") }
+    let words: [String] = listing.joined(separator: " ").split { $0 == " " || $0 == "," }.map { String($0) }
+    let names: [String] = try Self.subcommands().filter { !$0.contains(" ") }
+    #expect(names.count >= 16)
+    for name in names { #expect(words.contains(name), "\(name)") }
+  }
+
   @Test("completion scripts are written", arguments: ["bash", "zsh", "fish"])
   func completions(shell: String) throws {
     let outcome = try failscope("--generate-completion-script \(shell)")
     #expect(outcome.status == 0)
     #expect(outcome.output.contains("analyze"))
+    #expect(outcome.output.contains("host-script"))
   }
 
   @Test("every code is listed and explained")
@@ -35,5 +50,23 @@ struct HelpTests {
     let one = try failscope("explain timeline-split")
     #expect(one.status == 0)
     #expect(one.output.hasPrefix("timeline_split (phase, finding)"))
+  }
+
+  /// The subcommands as they are typed, such as `tail` and `parsers list`, without `help`.
+  private static func subcommands() throws -> [String] {
+    let text: String = try failscope("--experimental-dump-help").output
+    let dump: JSONValue = try #require(JSONValue(parsing: text.utf8))
+    return names(below: dump["command"]).filter { $0 != "help" }
+  }
+
+  private static func names(below command: JSONValue?) -> [String] {
+    let subcommands: [JSONValue] = command?["subcommands"]?.elements ?? []
+    var found: [String] = []
+    for subcommand in subcommands {
+      let name: String = subcommand["commandName"]?.string ?? ""
+      found.append(name)
+      for inner in names(below: subcommand) { found.append("\(name) \(inner)") }
+    }
+    return found
   }
 }

@@ -8,7 +8,7 @@ import Platform
 struct AnalyzeCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "analyze",
-    abstract: "Explain what happened.",
+    abstract: "Report what failed, why, and what to do next.",
     usage: "failscope analyze [<options>] [<path> ...]",
     discussion: """
       Finds the incidents in the logs and reports on them. The files may come from several members and components, in any \
@@ -47,6 +47,16 @@ struct AnalyzeCommand: ParsableCommand {
         cloudevents   a batch of CloudEvents 1.0
 
       \(ExitStatus.table(option: "--fail-on"))
+
+      ENVIRONMENT AND FILES:
+        NO_COLOR, TERM=dumb          no colours
+        COLUMNS                      width of a report that is not on a terminal
+        PAGER                        program that shows 'analyze --full'
+        ~/.config/failscope/parsers  your own parser files; $XDG_CONFIG_HOME is
+                                     used instead of ~/.config if it is set
+        ~/.cache/failscope           when containers ended and started, and the
+                                     lost commits that 'check' has counted; or in
+                                     $XDG_CACHE_HOME
       """
   )
 
