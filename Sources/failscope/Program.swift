@@ -16,7 +16,8 @@ enum Program {
       if arguments.isEmpty, System.isTerminal(System.standardInput) {
         try StandardOutput.write(Failscope.shortHelp)
       } else {
-        var command = try Failscope.parseAsRoot(arguments)
+        let wantsVersion: Bool = arguments == ["version"] && !System.exists("version")
+        var command = try Failscope.parseAsRoot(wantsVersion ? ["--version"] : arguments)
         try command.run()
       }
       return .done

@@ -1,3 +1,4 @@
+import Foundation
 import JSON
 import Model
 import TestSupport
@@ -9,6 +10,22 @@ struct HelpTests {
   func version() throws {
     let version = try failscope("--version").output.split(separator: "\n").joined()
     #expect(try Repository.text("CHANGELOG.md").contains("## \(version)"))
+  }
+
+  @Test("the word version prints the version, unless a file has that name")
+  func versionAsWord() throws {
+    let expected: String = try failscope("--version").output
+    let outcome: BuiltProgram.Outcome = try failscope("version")
+    #expect(outcome.status == 0)
+    #expect(outcome.output == expected)
+
+    let scratch: ScratchDirectory = try ScratchDirectory()
+    let path: String = try scratch.write(try Repository.text(failover), to: "version")
+    var program: BuiltProgram = BuiltProgram(["version"])
+    program.directory = URL(fileURLWithPath: path).deletingLastPathComponent()
+    let report: String = try program.run().output
+    #expect(report.contains("Failover pg1"))
+    #expect(FileManager.default.fileExists(atPath: scratch.path("version")))
   }
 
   @Test("the help lists the exit statuses", arguments: ["--help", "analyze --help"])
