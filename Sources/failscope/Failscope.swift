@@ -76,14 +76,14 @@ struct Failscope: ParsableCommand {
     failscope explains from logs what happened to a PostgreSQL cluster.
 
       docker compose logs | failscope        read logs from a pipe
-      failscope --compose                    ask Docker about the project here
+      failscope --compose                    read the Compose project here
       failscope pg1.log pg2.log haproxy.log  read files and directories
       docker compose logs -f | failscope     watch a running cluster
-      failscope timeline incident.log        show who was primary and when
+      failscope timeline incident.log        list the events of each incident
       failscope events incident.log          print all events in order of time
       failscope explain timeline_split       explain a code in a report
       failscope monitor --dsn 'host=…'       test the cluster with writes and reads
-      failscope --help                       show all commands and options
+      failscope --help                       list all subcommands
 
     """
 }

@@ -22,7 +22,7 @@ struct AuditCommand: ParsableCommand {
       """,
     discussion: """
       Reads the files of Patroni, PostgreSQL, etcd, HAProxy, PgBouncer and repmgr, Compose files, units and the output of \
-      'patronictl show-config'. The content tells them apart. A value that is not known gives no finding.
+      'patronictl show-config'. Files are recognised by their content. A setting with an unknown value is skipped.
 
       EXAMPLES:
         failscope audit /etc/patroni /etc/haproxy /etc/default/etcd
@@ -42,7 +42,7 @@ struct AuditCommand: ParsableCommand {
   var paths: [String] = []
 
   @Flag(
-    help: "Ask Docker for the configuration in the containers of a Compose project. Give Compose's options after --."
+    help: "Read the configuration from the containers of a Compose project. Give Compose's options after --."
   )
   var compose = false
 

@@ -11,7 +11,7 @@ import Reporting
 struct ExplainCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "explain",
-    abstract: "Explain a code in a report, or a log line.",
+    abstract: "Explain a code or term in a report, or a log line.",
     discussion: """
       Codes are the names of incidents, states, phases, root causes, findings and remedies, such as timeline_split. Without \
       an argument, all codes are listed. Put a log line in quotes.

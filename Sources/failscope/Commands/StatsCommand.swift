@@ -15,7 +15,8 @@ struct StatsCommand: ParsableCommand {
     usage: "failscope stats [<options>] <path> ...",
     discussion: """
       Takes whatever 'analyze' reads, and the reports of 'failscope analyze --format json'. An incident that is in \
-      several of them counts once. Availability is of the time that the logs cover; switchovers count apart.
+      several of them counts once. Availability refers to the time that the logs cover. Switchovers are counted \
+      separately.
 
       EXAMPLES:
         failscope stats /var/log/patroni /var/log/postgresql

@@ -15,7 +15,7 @@ struct TimelineCommand: ParsableCommand {
   static let name = "timeline"
   static let configuration = CommandConfiguration(
     commandName: name,
-    abstract: "List what happened, as for a post-mortem.",
+    abstract: "List the events of each incident, for a post-mortem.",
     usage: "failscope timeline [<options>] [<path> ...]",
     discussion: """
       Each incident gets about a dozen rows with its phases, its cause, why it took so long, and whether data was lost. \
@@ -49,7 +49,8 @@ struct TimelineCommand: ParsableCommand {
 
   @Option(
     name: .customLong("format"),
-    help: "json has all rows, and the spans of each track. (default: by the name of the output file, else terminal)"
+    help:
+      "Format of the timeline. json has all rows, and each component's states over time. (default: by the name of the output file, else terminal)"
   )
   var chosenFormat: Format?
 

@@ -18,7 +18,7 @@ struct InputOptions: ParsableArguments {
   var paths: [String] = []
 
   @Flag(
-    help: "Ask Docker for the logs, states and configuration of a Compose project. Give Compose's options after --."
+    help: "Read the logs, states and configuration of a Compose project from Docker. Give Compose's options after --."
   )
   var compose = false
 
@@ -37,7 +37,7 @@ struct InputOptions: ParsableArguments {
 
   @Flag(
     name: .customLong("all"),
-    help: "Read a log store's whole time range, not only what is near changes and outages."
+    help: "Read a log store's whole time range, not only the lines around leader changes and outages."
   )
   var readsAll = false
 

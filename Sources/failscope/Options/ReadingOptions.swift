@@ -43,7 +43,7 @@ struct ReadingOptions: ParsableArguments {
   static let defaultQuietPeriod = 30.0
   static var clientHelp: ArgumentHelp {
     ArgumentHelp(
-      "Corrects what a source is taken for: probe=writes, probe=reads or probe=unrelated. Can be repeated.",
+      "Treat a log as a writer, a reader or unrelated: app=writes, app=reads or app=unrelated. Can be repeated.",
       valueName: "source=use"
     )
   }

@@ -6,7 +6,7 @@ import Platform
 struct ZoneOption: ParsableArguments {
   static var help: ArgumentHelp {
     ArgumentHelp(
-      "Show times, and read --since and --until, in this zone: Europe/Berlin, +02:00 or local. Instants in JSON stay "
+      "Time zone of the output and of times in options: Europe/Berlin, +02:00 or local. Timestamps in JSON stay "
         + "in UTC. (default: UTC)",
       valueName: "zone"
     )

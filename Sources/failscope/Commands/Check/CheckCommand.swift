@@ -17,15 +17,15 @@ enum CheckFormat: String, OutputFormat {
 struct CheckCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
-    abstract: "Ask the running cluster what is true now, and what to do.",
+    abstract: "Query the running cluster, and say what to do now.",
     usage: """
       failscope check --compose [<options>] [-- <options of Compose>]
       failscope check [<options>] ssh://<host> ...
       failscope check --report <report> [<options>]
       """,
     discussion: """
-      Fetches the logs as 'analyze' does. Then it asks Patroni, PostgreSQL, etcd, HAProxy and PgBouncer from inside their \
-      containers or hosts, and prints the report that follows from both. After a failover, the old primary's pg_waldump \
+      Fetches the logs as 'analyze' does. Then it queries Patroni, PostgreSQL, etcd, HAProxy and PgBouncer from inside their \
+      containers or hosts, and prints one report from the logs and the answers. After a failover, the old primary's pg_waldump \
       counts the commits that exist only there. With --format sql, it prints the queries that list their rows in a copy of \
       that member. It changes nothing.
 
@@ -45,27 +45,30 @@ struct CheckCommand: ParsableCommand {
         failscope check --report incident.json --patronictl-list list.json
 
       EXIT STATUS:
-        0   writes work and a replica could take over; with --report, all is done
-        1   a file could not be read, or is not a report
-        2   the cluster is degraded, or a remedy is still needed
-        3   the cluster is down or in danger, or a remedy has become dangerous
-        4   nothing could be asked
-        5   a remedy, the leader or another part of the cluster is in doubt
+        0   writes work and a replica could take over; with --report, all is done;
+            with --format sql, the queries were written
+        1   an input could not be read or is not a report, the result could not be
+            written, or --format sql has no queries to print
+        2   the cluster is degraded; with --report, a remedy is still needed
+        3   the cluster is down or in danger; with --report, a remedy has become
+            dangerous
+        4   nothing could be queried, or the check was interrupted
+        5   the state of the cluster, of a part of it, or of a remedy is unknown
         64  wrong arguments
-        69  libpq or curl is needed, but not installed
+        69  --dsn needs libpq, or --patroni needs curl, and it is not installed
       """
   )
 
   @Argument(help: ArgumentHelp("The hosts of the cluster, each as ssh://host.", valueName: "host"))
   var hosts: [String] = []
 
-  @Flag(help: "Ask the containers of a Compose project. Give Compose's options after --.")
+  @Flag(help: "Query the containers of a Compose project. Give Compose's options after --.")
   var compose = false
 
-  @Flag(help: "Count the lost commits of a stopped container in a throwaway one, without network and read-only.")
+  @Flag(help: "Count the lost commits of a stopped container, using a temporary read-only container without network.")
   var readStopped = false
 
-  @Flag(help: "Ask hosts with 'sudo -n'.")
+  @Flag(help: "Query hosts with 'sudo -n'.")
   var sudo = false
 
   @Option(
@@ -127,7 +130,7 @@ struct CheckCommand: ParsableCommand {
     }
     guard !sources.needsReport else { throw ValidationError("Addresses, certificates and saved lists need --report") }
     guard compose || !hosts.isEmpty else {
-      throw ValidationError("Name what to ask: --compose, ssh://host or --report")
+      throw ValidationError("Name what to query: --compose, ssh://host or --report")
     }
     guard (compose ? ComposeArguments(hosts).paths : hosts).allSatisfy(HostAddress.isAddress) else {
       throw ValidationError("Write a host as ssh://db1; saved logs are for 'failscope analyze'")

@@ -11,7 +11,8 @@ struct ParsersCommand: ParsableCommand {
     abstract: "Show and test parser files, which define what log lines mean.",
     discussion: """
       Parser files are YAML. Put your own into ~/.config/failscope/parsers, or a directory that you give with --parsers; \
-      they take precedence over the built-in ones. parsers.md, in docs or share/doc/failscope, describes the format.
+      they take precedence over the built-in ones. The format is described in docs/reference/parsers.md, which \
+      packages install as share/doc/failscope/parsers.md.
 
       EXAMPLES:
         failscope parsers list
@@ -86,7 +87,7 @@ struct VocabularyCommand: ParsableCommand {
 
   private static let text = """
     Parser files can use only these events and fields, so that reports treat all
-    components alike. docs/parsers.md explains how to use them.
+    components alike. docs/reference/parsers.md explains how to use them.
 
     EVENTS: what a message means ('event' in a parser file)
 

@@ -78,10 +78,10 @@ struct TailCommand: ParsableCommand {
   @OptionGroup(title: "Output")
   var output: TailOutputOptions
 
-  @OptionGroup(title: "Acting on incidents")
+  @OptionGroup(title: "Alerts and metrics")
   var action: TailActionOptions
 
-  @OptionGroup(title: "Keeping")
+  @OptionGroup(title: "State and bundles")
   var state: TailStateOptions
 
   mutating func validate() throws {

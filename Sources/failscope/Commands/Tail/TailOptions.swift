@@ -154,7 +154,7 @@ struct TailStateOptions: ParsableArguments {
   var bundleDir: String?
 
   @Option(
-    help: ArgumentHelp("The most space for kept log lines, in MB. (default: 256)", valueName: "megabytes"),
+    help: ArgumentHelp("Disk space for the log lines of --bundle-dir, in MB. (default: 256)", valueName: "megabytes"),
     transform: Self.size
   )
   var keptLines: Int = 256
