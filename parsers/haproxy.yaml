@@ -257,7 +257,7 @@ messages:
       - line: '[WARNING]  (8) : Server tracked/pg1 is stopping via postgres_primary/pg1. 0 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.'
         fields: {backend: tracked, server: pg1, active: '0', backup: '0', reason: drain}
   - id: going_down_unresolved
-    meaning: HAProxy took a server out of service because its host name no longer resolves, often the first sign of a stopped container.
+    meaning: HAProxy took a server out of service because its host name no longer resolves, often the first symptom of a stopped container.
     versions: '2.0-3.4'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is going DOWN for maintenance \((?<error>[^)]*DNS[^)]*|No IP for server ?|entry removed from SRV record)\)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'

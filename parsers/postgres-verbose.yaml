@@ -83,7 +83,7 @@ messages:
     examples:
       - {line: '2026-11-23 01:37:30.404 UTC [49] FATAL:  08P01: could not receive data from WAL stream: ERROR:  requested WAL segment 000000010000000000000003 has already been removed', fields: {segment: '000000010000000000000003'}}
   - id: verbose_stream_closed
-    meaning: 'The upstream died or closed the connection: often the first sign of the primary''s loss.'
+    meaning: 'The upstream died or closed the connection: often the first symptom of the primary''s loss.'
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: '08006: could not receive data from WAL stream: (?<error>server closed the connection unexpectedly|SSL (?:connection has been closed unexpectedly|SYSCALL error: (?:EOF detected|Connection reset by peer))|could not receive data from server: Connection reset by peer|FATAL: +terminating connection due to .+)'

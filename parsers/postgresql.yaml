@@ -650,7 +650,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] ERROR:  requested WAL segment 000000010000000000000003 has already been removed'
   - id: stream_closed
-    meaning: 'The upstream died or closed the connection: often the first sign of the primary''s loss.'
+    meaning: 'The upstream died or closed the connection: often the first symptom of the primary''s loss.'
     versions: '13-18'
     origin: libpqwalreceiver.c
     pattern: 'could not receive data from WAL stream: (?<error>server closed the connection unexpectedly|SSL (?:connection has been closed unexpectedly|SYSCALL error: (?:EOF detected|Connection reset by peer))|could not receive data from server: Connection reset by peer|FATAL: +terminating connection due to .+)'

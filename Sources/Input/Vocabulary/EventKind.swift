@@ -471,7 +471,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
 
   // MARK: Other lines
 
-  /// A line that changes no state, but tells of trouble or gives its reason; failscope sets this kind itself.
+  /// A line that changes no state, but reports a problem or gives its reason; failscope sets this kind itself.
   case remark = "log.remark"
 }
 

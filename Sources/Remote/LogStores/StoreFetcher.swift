@@ -180,10 +180,11 @@ public struct StoreFetcher: Sendable {
     let start = (range.lowerBound * 1_000_000).minute
     let time = "\(start) to \((range.upperBound * 1_000_000).minute) UTC"
     let lines = "\(count) \(count == 1 ? "line" : "lines") (\(size)) of \(address.displayName)"
-    if readsAll { return "Asked for everything from \(time): \(lines)." }
+    if readsAll { return "Queried everything from \(time): \(lines)." }
     let places =
       switch found.changes {
-      case _ where found.hasLastingTrouble: "Read everything since a lasting trouble, and around earlier changes"
+      case _ where found.hasLastingTrouble:
+        "Read everything since a persistent problem began, and around earlier changes"
       case 0: "Found no change or outage, and read the last 10 minutes"
       case 1: "Read 10 minutes around a change or outage, and the last 10"
       default: "Read 10 minutes around \(found.changes) changes or outages, and the last 10"

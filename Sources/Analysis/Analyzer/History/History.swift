@@ -135,7 +135,7 @@ public struct History: Sendable {
     }
     if wasSplit {
       warnings.append(
-        "trouble that went on for very many lines is analysed in parts: a finding may describe only one of them, and "
+        "a problem that went on for very many lines is analysed in parts: a finding may describe only one of them, and "
           + "different faults are several incidents in a row"
       )
     }

@@ -25,7 +25,7 @@ struct RootCauseReader {
     }
     let late = hypotheses.indices.filter { first.stackStop == nil && origin.isLate(hypotheses[$0]) }
     let further = (causes(ofLater: later) + late.map { hypotheses[$0] }).filter { $0.confidence >= 0.5 }
-    for index in late { hypotheses[index].refute(0.75, if: true) { "The trouble had begun before that." } }
+    for index in late { hypotheses[index].refute(0.75, if: true) { "The problem had begun before that." } }
     let ranked = hypotheses.filter { $0.confidence > 0 }.sorted { $0.confidence > $1.confidence }
     guard let best = ranked.first, best.confidence >= Self.threshold else {
       return withHostEvents(unknown(ranked, further))

@@ -48,10 +48,10 @@ struct LogFindings: ReadsObservations {
       It needs no repair, and it says nothing about whether the cluster is well.
       Why it happens: Health checks that hang up, and normal steps of recovery, are logged as errors.
       In the logs: The finding quotes the line.
-      What to do next: Nothing. If there is trouble, look for its cause in other lines.
+      What to do next: Nothing. If there is a problem, look for its cause in other lines.
       See known_problem
 
-    misconfiguration: A configuration that was given explains the trouble
+    misconfiguration: A configuration that was given explains the problem
       A rule of `failscope audit` applies, and the log shows its consequence, or shows no other cause.
       Why it happens: A value stands at the wrong place, or two programs' files do not fit together.
       In the logs: Nothing; the finding cites the line of the configuration.

@@ -10,7 +10,7 @@ struct ReservationFinder: ReadsObservations {
       In the logs: The finding cites the line since which it has been so.
       What to do next: Repair what it names, and check with `patronictl list` that every standby streams.
       See degraded, inspect_cluster
-    open_question: The log shows trouble, but not its end or its harm
+    open_question: The log shows a problem, but not its end or its impact
       No incident explains it, and no later line shows that all is well.
       Why it happens: The log ends too early, a member has fallen silent, or the deciding log is missing.
       In the logs: The finding cites the last line about it.

@@ -32,7 +32,7 @@ extension FindingDetectors {
       Clients reached the pooler and waited for one of its connections to the server, until the pooler sent them away.
       Why it happens: Long or idle transactions hold the connections, sessions are pooled instead of transactions, or
       the pool is too small for the load.
-      In the logs: `query_wait_timeout` for several clients, while the pooler has no trouble with its server.
+      In the logs: `query_wait_timeout` for several clients, while the pooler has no problem with its server.
       What to do next: Look at SHOW POOLS on the pooler's console, and at the oldest transactions on the server.
       See enlarge_pool, connections_exhausted
     dns_failure: Host names did not resolve

@@ -105,7 +105,7 @@ extension IncidentClassifier {
       What to do next: Nothing is urgent. The findings and "Where the time went" show what would make the next outage
       shorter.
       See redundancy_lost, rejoin
-    degraded: Writes work, but a member is not back, or a trouble lasts
+    degraded: Writes work, but a member is not back, or a problem persists
       Clients can write, but the cluster has fewer working members than before. After the next failure there may be no
       member to take over.
       Why it happens: The old primary was not started again, cannot start, or does not stream because its data has

@@ -91,7 +91,7 @@ struct IncidentWords {
       ([.networkPartition, .dcsUnreachable].contains(rootCause.code) ? "No contact with the DCS" : "DCS outage")
         + (reaction.map { ", \($0)" } ?? "")
     case .replicaOutage: facts.draft.has(.replicaTrouble) ? "Outage of \(replica)" : "Replication lag on \(replica)"
-    case .lastingTrouble: "Lasting trouble"
+    case .lastingTrouble: "Persistent problem"
     case .bootstrapFailure: "Cluster could not be initialised"
     case .routingOutage where facts.draft.isClientsOnly && facts.areClientsAnswered:
       "Clients got errors from the database"
@@ -323,7 +323,7 @@ struct IncidentWords {
         : "Service and redundancy were restored at \(end.dateAndTime)."
     }
     return switch facts.status {
-    case .resolved where facts.isOnProbation: "The trouble had paused \(atTheEnd), and may return."
+    case .resolved where facts.isOnProbation: "The problem had paused \(atTheEnd), and may return."
     case .resolved where facts.draft.endsAsStandby: "A standby cluster accepts no writes."
     case .resolved where facts.isRestoredWithoutTime: "Service and redundancy were restored; no line says when."
     case .resolved: "Service and redundancy were restored at \((facts.end ?? facts.start).timeOfDay)."

@@ -94,6 +94,6 @@ struct Probation: Hashable, Sendable {
   /// Can follow "but".
   var clause: String {
     guard rounds.count > 1 else { return "no line shows a write since the disk was full" }
-    return "the trouble keeps returning: \(rounds.count) times, last at \(rounds.last.from.timeOfDay.prefix(8))"
+    return "the problem keeps returning: \(rounds.count) times, last at \(rounds.last.from.timeOfDay.prefix(8))"
   }
 }

@@ -8,7 +8,7 @@ extension RiskSpan {
       Archiving or a subscription keeps failing, data is damaged, a slot is lost, replay is paused, transaction IDs run
       out, a configuration does not load, the DCS lacks a member, or a serious error keeps returning.
       Why it happens: Patroni repairs none of these, and its heartbeats go on as usual.
-      In the logs: The incident cites the first and the last line; its `risk` says which trouble it is.
+      In the logs: The incident cites the first and the last line; its `risk` says which problem it is.
       What to do next: Take the incident's step. Where PostgreSQL does not log the repair, the step says how to note it.
       See at_risk, degraded
     """
@@ -97,7 +97,7 @@ extension RiskSpan {
       .atRisk,
       member: member,
       by: linesAroundPause,
-      "The trouble returned after a pause of up to \(pause)"
+      "The problem returned after a pause of up to \(pause)"
     )
   }
 
@@ -128,7 +128,7 @@ extension RiskSpan {
     let (title, code) = (words.title.capitalised, words.cause)
     let explanation = earlier?.rootCause.explanation ?? (refusesWrites ? nil : meaning) ?? sign
     let ending = end.map {
-      "It was over by \($0.dateAndTime)\(expiresQuietly ? ", as no sign of it was left" : "")."
+      "It was over by \($0.dateAndTime)\(expiresQuietly ? ", as the log no longer shows it" : "")."
     }
     let outlook = isBetweenRounds ? "It has not stayed away for long enough to be over." : "No line shows its end."
     var cause = RootCause(code: code, member: member, confidence: 0.9, explanation: explanation, evidence: evidence)

@@ -49,7 +49,7 @@ enum InvestigateCrash: SingleRemedy {
       } else if isCrash {
         "Find out what killed the server process\(place): lack of memory, a manual kill or a bug in an extension."
       } else {
-        "Find out what stopped \(container ?? "PostgreSQL" + place): lack of memory, a manual kill or trouble on its host."
+        "Find out what stopped \(container ?? "PostgreSQL" + place): lack of memory, a manual kill or a host problem."
       }
     return Step(
       code: code,

@@ -26,7 +26,7 @@ struct VerdictWords {
     case .unendedOutage(let incident): Wording(after: incident, "No line shows that clients can write again.")
     case .unseenChange(let old, let new): Wording("The leader was \(old) and is \(new), but \(silence ?? "").")
     case .absent(let member): Wording("\(end.working) again, but no line shows that \(member) is back.")
-    case .incompleteInput: Wording("The lines that arrived show no open trouble, but \(grounds.whyIncomplete ?? "").")
+    case .incompleteInput: Wording("The lines that arrived show no open problem, but \(grounds.whyIncomplete ?? "").")
     }
   }
 

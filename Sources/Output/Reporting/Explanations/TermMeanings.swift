@@ -3,7 +3,8 @@ import Model
 /// Terms in reports, the live screen and the documentation that are not codes.
 let terms: Glossary = """
   incident: A chain of cause and effect that disturbed the cluster
-    One failure with everything that followed from it is one incident, from the first sign until all members are back.
+    One failure with everything that followed from it is one incident, from the first symptom until all members are
+    back.
     See ongoing, degraded, resolved
   finding: Something noteworthy that log lines prove
     Each finding has a name, such as leader lost, and the lines that show it. `failscope explain leader_lost` says what
@@ -51,7 +52,7 @@ let terms: Glossary = """
   placeholder: A word in capitals in a command, for a value that the log does not show
     Replace it before you run the command. The step says where to find the value.
     See remedy
-  notable: A log line that reports trouble outside the incidents
+  notable: A log line that reports a problem outside the incidents
     Reports list these as "Other lines worth checking".
   coverage: Which logs were read, and which are missing or incomplete
     The section "What the log does not show" says what each of them could change.
@@ -119,9 +120,6 @@ let terms: Glossary = """
   wait: A part of a write outage in which clients waited for one thing
     "Why so long" names the long waits, and "Where the time went" all of them.
     See critical_path, phase
-  trouble: A line that reports a problem, with its meaning
-    It is quoted where it adds something to the title and the cause.
-    See notable
   known: A cause or a message that a rule for a known problem explains
     The rules are in the parser files, with the versions to which they apply.
     See parser
@@ -134,9 +132,10 @@ let terms: Glossary = """
   note: A warning about the input, such as a gap or a wrong clock
     The full report lists all such warnings.
     See coverage
-  problem: A line reports trouble, but the log does not show whether writes work
-    The status for scripts is then unknown.
-    See verdict, harmless
+  problem: A log line that reports an error, with its meaning
+    The row Problem explains it where it adds something to the title and the cause. As the first word of a report,
+    PROBLEM means that the log does not show whether writes work; the status for scripts is then unknown.
+    See verdict, harmless, notable
   harmless: The lines look alarming, but need no action
     The log does not show the state of the cluster, so the status for scripts is unknown.
     See verdict, problem
@@ -217,7 +216,7 @@ let terms: Glossary = """
   now_dangerous: failscope check: do not do this now
     The cluster has changed since the report, or two members are primary. The step could lose data or cause an outage.
     See still_needed
-  cannot_tell: failscope check: nothing that was asked shows whether the step is needed
+  cannot_tell: failscope check: nothing that was queried shows whether the step is needed
     The report of the check says what would show it.
     See still_needed
   all_done: failscope check: every step of the report is done
@@ -332,7 +331,7 @@ let terms: Glossary = """
     Without it, HAProxy uses inter.
     See inter, fastinter
   health_check: A request with which the proxy finds out whether a server should get clients
-    HAProxy usually asks Patroni's REST API for /primary, and marks the server UP or DOWN.
+    HAProxy usually queries Patroni's REST API for /primary, and marks the server UP or DOWN.
     See inter, rise, fall
   cluster: A primary and its replicas
     With Patroni, its name is the scope in the configuration.
@@ -462,6 +461,7 @@ let synonyms: [String: [String]] = [
   "phase": ["phases"],
   "pooler": ["pgbouncer"],
   "primary_start_timeout": ["master_start_timeout"],
+  "problem": ["trouble"],
   "promotion": ["promote", "promoted"],
   "proxy": ["haproxy"],
   "quorum": ["no_quorum"],

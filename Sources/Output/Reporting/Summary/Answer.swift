@@ -12,7 +12,7 @@ struct Answer {
     case soon = "Soon:"
     case advice = "Advice:"
     case known = "Known:"
-    case trouble = "Trouble:"
+    case trouble = "Problem:"
     case detail = "Detail:"
     case line = "Line:"
     case also = "Also:"

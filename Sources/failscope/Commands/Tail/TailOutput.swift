@@ -53,7 +53,7 @@ struct TailOutput {
       if let line { text += (isVerbatim ? line : store.label(line)) + "\n" }
     }
     if isNew, !isJSON, let deciding {
-      text += "TROUBLE  " + visible("\(deciding.evidence.source): \(deciding.meaning) \(deciding.advice ?? "")") + "\n"
+      text += "PROBLEM  " + visible("\(deciding.evidence.source): \(deciding.meaning) \(deciding.advice ?? "")") + "\n"
     }
     let steps = report?.steps.map { [$0.code.rawValue, $0.member] } ?? []
     let hasChanged = !isJSON && exchange(&printedSteps, with: steps) != steps
