@@ -257,7 +257,7 @@ troubles:
     example: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/server.go:1603","msg":"rejecting promote learner: learner is not ready"}'
   - id: learner_asked
     signs: ['rpc not supported for learner']
-    says: A client asked an etcd learner, which serves no writes and no consistent reads.
+    says: A client queried an etcd learner, which serves no writes and no consistent reads.
     advice: Give clients only voting members as endpoints, or make the learner a voter with `etcdctl member promote ID` once it has caught up.
     example: 'Error: etcdserver: rpc not supported for learner'
   - id: learners_prevent_start
@@ -591,7 +591,7 @@ troubles:
     signs: ['incompatible with current running cluster | ^cluster version of remote member is not compatible | ^the running cluster version(']
     breaks: dcs
     says: 'This etcd member cannot join: its version does not fit the cluster''s, or no member told it that version.'
-    advice: Ask a running member from this host with `curl PEER_URL/version`, and install the minor version shown as `etcdcluster`.
+    advice: Query a running member from this host with `curl PEER_URL/version`, and install the minor version shown as `etcdcluster`.
     example: '{"level":"fatal","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdmain/etcd.go:183","msg":"discovery failed","error":"incompatible with current running cluster"}'
   - id: versions_incompatible
     signs: ['^failed version compatibility check | ^failed to check version compatibility | ^request version incompatibility | due to server version incompatibility | ^request sent was ignored by peer']

@@ -77,7 +77,7 @@ troubles:
     messages: [server_down, raw_server_down, check_failed]
     signs: ['Layer7 timeout | Layer6 timeout']
     rank: symptom
-    says: "The server accepted the check's connection but did not answer in time: Patroni, or the PostgreSQL it asks, hangs or is overloaded."
+    says: "The server accepted the check's connection but did not answer in time: Patroni, or the PostgreSQL it queries, hangs or is overloaded."
     advice: Run `time curl -i http://HOST:8008/patroni` and look at CPU, memory and disk waits on that server. If it is only slow, raise `timeout check` and `fall`.
     example: '[WARNING]  (1) : Server primary/pg1 is DOWN, reason: Layer7 timeout, check duration: 2ms. 1 active and 0 backup servers left. 0 sessions active, 0 requeued, 0 remaining in queue.'
   - id: check_by_login
@@ -218,7 +218,7 @@ troubles:
   - id: session_not_connected
     messages: [session_not_connected, raw_session_not_connected]
     rank: symptom
-    advice: Try `pg_isready -h HOST -p PORT` from HAProxy's host with the values of the `server` line. The health check asks Patroni's port, so it misses a wrong `postgresql.listen`, a firewall or a stopped PgBouncer.
+    advice: Try `pg_isready -h HOST -p PORT` from HAProxy's host with the values of the `server` line. The health check queries Patroni's port, so it misses a wrong `postgresql.listen`, a firewall or a stopped PgBouncer.
   - id: session_queued_too_long
     messages: [session_queued_too_long, raw_session_queued_too_long]
     advice: Raise `maxconn` on the `server` line as far as PostgreSQL's `max_connections` allows, or shrink the clients' pools; `pg_stat_activity` shows who holds the connections.

@@ -214,7 +214,7 @@ troubles:
       - '^Got response from … //127.0.0.1: … "role": "primary" | ^Got response from … //127.0.0.1: … "role": "master" | ^Got response from … //localhost: … "role": "primary" | ^Got response from … //localhost: … "role": "master" | ^Got response from … //0.0.0.0: … "role": "primary" | ^Got response from … //0.0.0.0: … "role": "master"'
       - '^Member … exceeds maximum replication lag'
     quote: 2
-    says: 'The lag may not be real: a primary answered at the candidate''s address, which is a local one, so the leader probably asked itself.'
+    says: 'The lag may not be real: a primary answered at the candidate''s address, which is a local one, so the leader probably queried itself.'
     advice: 'Set restapi.connect_address on each member to its own address as the others reach it, and reload Patroni.'
     example: |
       2025-08-10 21:57:43,740 INFO: received switchover request with leader=pg1 candidate=pg2 scheduled_at=None
@@ -441,7 +441,7 @@ troubles:
     rank: harmless
     messages: [client_io]
     signs: ['could not receive data from client: Connection reset by peer']
-    says: A client hung up without saying so. At a steady pace it is a TCP health check, which does no harm; one that asks Patroni's REST API leaves no such lines.
+    says: A client hung up without saying so. At a steady pace it is a TCP health check, which does no harm; one that queries Patroni's REST API leaves no such lines.
     example: '2025-08-10 21:57:58.721 UTC [33] LOG:  could not receive data from client: Connection reset by peer'
   - id: end_of_wal
     program: postgresql

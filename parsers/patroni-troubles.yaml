@@ -41,7 +41,7 @@ troubles:
   - id: failsafe_two_leaders
     messages: [failsafe_rejected]
     signs: ['Running as a leader']
-    says: The member that was asked runs as primary itself, so this primary must step down.
+    says: The member that was queried runs as primary itself, so this primary must step down.
     advice: Confirm with `patronictl list` on that member that it holds the lock, and send writes there only. Then restore the network between {member} and the DCS.
     example: '2025-08-10 21:57:43,740 INFO: Got response from pg2 http://pg2:8008/failsafe: Running as a leader'
   - id: failsafe_not_authorized
@@ -53,7 +53,7 @@ troubles:
   - id: failsafe_rejected
     messages: [failsafe_rejected, failsafe_running_as_leader]
     rank: symptom
-    advice: 'Restore the DCS first. Then ask the rejecting member with `curl http://HOST:8008/patroni`: it must be a replica under Patroni 3.0 or later. An answer of 502 means that it has not seen failsafe_mode turned on.'
+    advice: 'Restore the DCS first. Then query the rejecting member with `curl http://HOST:8008/patroni`: it must be a replica under Patroni 3.0 or later. An answer of 502 means that it has not seen failsafe_mode turned on.'
   - id: primary_crashed
     messages: [primary_crashed, stopped_to_failover]
     rank: symptom
@@ -1402,7 +1402,7 @@ troubles:
     messages: [etcd_error, etcd_error_raised, etcd_request_failed, etcd_machines_failed, etcd_watch, retry_exception, store_get_cluster, store_exception]
     signs: ['etcdserver: no leader | etcdserver: leader changed | EtcdLeaderElectionInProgress']
     rank: symptom
-    says: The etcd member that Patroni asked has no leader, or has just got a new one.
+    says: The etcd member that Patroni queried has no leader, or has just got a new one.
     advice: Run `etcdctl endpoint status --endpoints=ALL_URLS`. If there is no leader, start or reconnect etcd members until they are a majority; if leaders keep changing, look in etcd's log for a slow disk or network.
     example: '2025-08-10 21:57:43,740 ERROR: <Unavailable error: ''etcdserver: no leader'', code: 14>'
   - id: etcd_slow

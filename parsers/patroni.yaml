@@ -1010,7 +1010,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: Running as a leader'}
   # No member is its own standby.
   - id: got_response_misdirected
-    meaning: Patroni asked a standby for its state, but that standby's address led to the primary.
+    meaning: Patroni queried a standby for its state, but that standby's address led to the primary.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Got response from (?<member>\S+) \S+: (?=.*?"application_name": "\k<member>")\{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "(?<scope>[^"]*)"(?:, "name": "(?<value>[^"]+)")?)?'
@@ -1021,7 +1021,7 @@ messages:
     near_misses:
       - '2025-08-10 21:57:43,740 INFO: Got response from pg2 http://127.0.0.1:8008/patroni: {"state": "running", "role": "primary", "replication": [{"application_name": "pg3"}]}'
   - id: got_response_primary
-    meaning: Patroni asked another member for its state, and that member answered that it is running as primary.
+    meaning: Patroni queried another member for its state, and that member answered that it is running as primary.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?:primary|master)")(?:.*?"location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "(?<scope>[^"]*)"(?:, "name": "(?<value>[^"]+)")?)?'
@@ -1031,7 +1031,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 INFO: Got response from pg1 http://pg1:8008/patroni: {"state": "running", "role": "primary", "server_version": 170005, "xlog": {"location": 67198648}, "timeline": 2}'
         fields: {member: "pg1", state: running, lsn: "67198648", timeline: "2", role: leader}
   - id: got_response
-    meaning: Patroni asked another member for its state and got this answer; the WAL positions are in bytes.
+    meaning: Patroni queried another member for its state and got this answer; the WAL positions are in bytes.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Got response from (?<member>\S+) \S+: \{"state": "(?<state>[^"]*)"(?:.*?"role": "(?<role>[^"]*)")?(?:.*?"received_location": (?<lsn>\d+))?(?:.*?"timeline": (?<timeline>\d+))?(?:.*?"scope": "(?<scope>[^"]*)"(?:, "name": "(?<value>[^"]+)")?)?'
@@ -1041,7 +1041,7 @@ messages:
         fields: {member: "pg2", state: running, role: replica, lsn: "50414528", timeline: "1", scope: postgres-cluster}
         real: true
   - id: got_response_other
-    meaning: Patroni asked another member for its state and got an answer in an unexpected format.
+    meaning: Patroni queried another member for its state and got an answer in an unexpected format.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
     pattern: 'Got response from (?<member>\S+) '
@@ -3118,7 +3118,7 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Failed to fsync directory of /data/postgresql.conf: OSError(22)'}
   - id: recovery_timeline_failed
-    meaning: Patroni could not ask PostgreSQL for this member's timeline.
+    meaning: Patroni could not query PostgreSQL for this member's timeline.
     versions: ">=4.1.6"
     origin: patroni/postgresql/__init__.py
     pattern: 'Can not fetch local timeline from pg_stat_recovery'

@@ -38,7 +38,7 @@ struct AnswerTests {
 
   @Test func whatWasNotAskedIsNoAllClear() throws {
     try expect(.unknown, "pg2 has no shell", pastes: [check]) { $0.answers.unasked = ["pg2 has no shell"] }
-    try expect(.unknown, "pg2 was not asked", pastes: [check]) { $0.answers.members.removeLast() }
+    try expect(.unknown, "pg2 was not queried", pastes: [check]) { $0.answers.members.removeLast() }
     try expect(.unknown, "no answer shows the state of pg1", pastes: [check]) {
       for index in 0...1 { ($0.answers.members[index].agent, $0.answers.members[index].server) = (nil, nil) }
       $0.answers.entrances = []
@@ -87,7 +87,7 @@ struct AnswerTests {
       $0.answers.entrances[0].way = .nowhere
       $0.answers.entrances[0].unreached = ["pg1": "pg1:8008"]
     }
-    try expect(.outage, "ask again", pastes: [check]) {
+    try expect(.outage, "check again", pastes: [check]) {
       $0.answers.entrances[0].way = .nowhere
       $0.answers.entrances[0].program.age = 2
     }

@@ -66,7 +66,7 @@ struct LossPremiseTests {
     expectDoubt("synchronous_commit is off.", in: try report(own: Self.settings("off")))
     expectDoubt("off for a role or database", in: try report(leader: Self.settings(roles: ["on", "false"])))
     expectDoubt("fsync is off", in: try report(leader: Self.settings(fsync: "off")))
-    expectDoubt("no server could be asked", in: try report(leader: nil, own: Self.settings()))
+    expectDoubt("no server could be queried", in: try report(leader: nil, own: Self.settings()))
     let change = #"8 pg1 postgres parameter "synchronous_commit" changed to "off""#
     expectDoubt("synchronous_commit was off", in: try report(lines: [change]))
     expectNoLoss(in: try report(leader: Self.settings("local")))

@@ -224,7 +224,7 @@ class Libpq(LoginCase):
     def test_prefer_verifies_the_server_if_there_is_a_root_certificate(self):
         self.set_rules("hostnossl all postgres 192.0.2.3/32 reject")
         self.start_route()
-        self.expect_refusal("could not be asked", sslrootcert=f"{KEYS}/stranger.crt")
+        self.expect_refusal("could not be queried", sslrootcert=f"{KEYS}/stranger.crt")
 
     def test_a_variable_demands_scram(self):
         """libpq knows this variable from version 16 on."""

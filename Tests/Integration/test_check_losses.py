@@ -80,7 +80,7 @@ class OtherSettings(Failover):
         own.write_text("")
         with self.subTest("hidden by a stricter value for the asking role"):
             self.cluster.sql(2, "ALTER ROLE postgres SET synchronous_commit = on")
-            self.assert_doubt("no server could be asked for synchronous_commit")
+            self.assert_doubt("no server could be queried for synchronous_commit")
         self.cluster.sql(2, "ALTER ROLE postgres RESET synchronous_commit")
         with self.subTest("for a role"):
             self.cluster.sql(2, "ALTER ROLE app SET synchronous_commit = false")

@@ -14,7 +14,7 @@ class Setups(ClusterCase):
 
     def expect_not_asked(self):
         screen = self.check(status=5)
-        self.assertIn("could not be asked", screen)
+        self.assertIn("could not be queried", screen)
         self.assertNotRegex(screen, STARTS)
 
     def test_patroni_has_its_own_process_namespace(self):

@@ -70,7 +70,7 @@ struct Pipeline {
       past: past.followed(by: log),
       isLast: isLast,
       since: options.cutsSpans ? nil : options.since,
-      whyIncomplete: unasked.map { $0.unasked.first ?? "no Patroni was found to ask" } ?? options.whyIncomplete()
+      whyIncomplete: unasked.map { $0.unasked.first ?? "no Patroni was found to query" } ?? options.whyIncomplete()
         ?? material.whyIncomplete ?? options.rival?.doubt
     )
     if isLast, !options.correlation.goesOn, let faults = options.configuration?.faults, !faults.isEmpty {

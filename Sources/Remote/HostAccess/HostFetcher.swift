@@ -57,7 +57,7 @@ public final class HostFetcher {
       let place = add(address.text, host: address.host)
       (copies[place].facts.access.ssh, copies[place].facts.access.check) = (address.typed, check)
       open[place] = HostConnection(address, script: script, usesSudo: usesSudo)
-      if open[place] == nil { copies[place].end(because: "too many files are open; ask fewer hosts") }
+      if open[place] == nil { copies[place].end(because: "too many files are open; name fewer hosts") }
     }
     while !open.isEmpty, System.uptime < deadline, !System.isInterrupted {
       let ready = System.wait(for: open.values.flatMap(\.descriptors), seconds: 0.1)

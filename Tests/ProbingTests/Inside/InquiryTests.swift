@@ -81,7 +81,7 @@ struct InquiryTests {
     #expect(stack.answers.members[1].patroni.process == (failure == "refused" ? .absent : .unknown))
     stack.add("process unasked patroni container", to: "pg2.survey")
     #expect(stack.answers.members[1].patroni.process == .unknown)
-    #expect(stack.answers.unasked == ["Patroni on pg2 could not be asked: it runs in a container"])
+    #expect(stack.answers.unasked == ["Patroni on pg2 could not be queried: it runs in a container"])
   }
 
   @Test func standbyThatIsBehindIsWatched() throws {
@@ -103,7 +103,7 @@ struct InquiryTests {
     #expect(stack.answers.entrances.map(\.way) == [.nowhere, .nowhere])
     #expect(stack.answers.entrances[0].lost == ["pg1"])
     stack.texts["haproxy.entrance"]?.replace("postgres_primary", with: "other")
-    #expect(stack.answers.unasked.last == "pgbouncer could not be asked where it leads: it refuses Patroni's login")
+    #expect(stack.answers.unasked.last == "pgbouncer could not be queried for its route: it refuses Patroni's login")
   }
 
   @Test func questionThatCouldNotBePutIsNoAnswer() throws {
@@ -112,7 +112,7 @@ struct InquiryTests {
     stack.set("rest/patroni", of: "pg1", to: ["failure": "tls", "reason": "certificate has expired"])
     let answers = stack.answers
     #expect(answers.members[0].server == nil && answers.members[0].agent == nil)
-    #expect(answers.unasked.count { $0.contains("on pg1 could not be asked") } == 2)
+    #expect(answers.unasked.count { $0.contains("on pg1 could not be queried") } == 2)
     #expect(answers.unasked[0].hasSuffix("TLS failed (certificate has expired)"))
   }
 
@@ -130,7 +130,7 @@ struct InquiryTests {
   @Test func endlessReply() throws {
     var stack = try RecordedStack()
     stack.texts["pg1.member"]?.replace("{\"rest\"", with: String(repeating: "x", count: 5 << 20))
-    #expect(stack.answers.unasked.contains("pg1 could not be asked: its answer is too long"))
+    #expect(stack.answers.unasked.contains("pg1 could not be queried: its answer is too long"))
   }
 
   @Test(arguments: 1...40 as ClosedRange<UInt64>) func cutReplyIsNoAllClear(seed: UInt64) throws {

@@ -27,7 +27,7 @@ extension FindingDetectors {
     proxy_missed_primary: The proxy does not find the new primary
       A member leads and accepts writes, but the proxy sends it none. Clients fail although the cluster works.
       Why it happens: HAProxy looks up a host name once, when it starts. A container or virtual machine that was
-      replaced has a new address, and the health checks still ask the old one. A firewall between the proxy and the
+      replaced has a new address, and the health checks still query the old one. A firewall between the proxy and the
       member has the same effect, and so has a configuration without a server line for the member.
       In the logs: `backend ... has no server available!` and no `Server ... is UP` after the new leader's `ready to
       accept connections`.

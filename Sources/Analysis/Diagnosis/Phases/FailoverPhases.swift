@@ -16,7 +16,7 @@ extension PhaseReader {
       Why it happens: A failed leader cannot release its lock. The lock expires ttl seconds after its last renewal, so
       this phase lasts between ttl minus loop_wait and ttl. After a clean shutdown the lock is released at once.
       In the logs: It begins with the first broken connection or the exit of the process. It ends when the lock is
-      released or expires, or when the replicas start to ask each other for their positions.
+      released or expires, or when the replicas start to query each other for their positions.
       What to do next: If this phase is most of the outage, lower ttl, but keep loop_wait + 2 × retry_timeout ≤ ttl.
       Otherwise a slow DCS causes failovers.
       See leader_lost, election

@@ -6,7 +6,7 @@ extension PhaseReader {
   static let unmanagedMeanings: Glossary = """
     failsafe: The leader continues without the DCS
       The DCS could not be reached, and the leader stayed primary because every known member confirmed it.
-      Why it happens: failsafe_mode is on: the leader asks all members with POST /failsafe, and demotes itself as soon
+      Why it happens: failsafe_mode is on: the leader calls all members with POST /failsafe, and demotes itself as soon
       as one does not answer.
       In the logs: `continue to run as a leader because failsafe mode is enabled and all members are accessible`, in
       each loop.

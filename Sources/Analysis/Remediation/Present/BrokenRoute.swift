@@ -69,6 +69,6 @@ extension Advice {
     guard case .member(let other) = entrance.way, other != context.present?.leader, entrance.followsPrimary else {
       return nil
     }
-    return "Make the health check of the backend for writes ask Patroni for /primary"
+    return "Make the health check of the backend for writes query Patroni's /primary"
   }
 }

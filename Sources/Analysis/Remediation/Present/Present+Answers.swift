@@ -83,7 +83,7 @@ extension Present {
     )
     members.append(AskedMember(name, unknown, in: cluster))
     guard !unasked.contains(where: { $0.contains(name) }) else { return }
-    unasked.append("\(name) was not asked")
+    unasked.append("\(name) was not queried")
     if isOnHost { arguments.append("ssh://\(cluster.member(name).place?.host ?? name)") }
   }
 }

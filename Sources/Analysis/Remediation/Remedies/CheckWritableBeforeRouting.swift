@@ -5,13 +5,13 @@ enum CheckWritableBeforeRouting: SingleRemedy {
   static let meanings: Glossary = """
     check_writable_before_routing: Send writes only to a writable server
       What it does: Makes sure that a server accepts writes before clients reach it: with
-      target_session_attrs=read-write in clients that know all hosts, or with a proxy check that asks
+      target_session_attrs=read-write in clients that know all hosts, or with a proxy check that queries
       pg_is_in_recovery().
       Why it helps: Patroni's /primary shows who holds the leader lock. That is true a moment before PostgreSQL accepts
       writes.
       When to do it: The new primary refused writes because it was still read-only.
       Before and after: /read-write is another name for /primary and changes nothing. In HAProxy, an external check or
-      an agent check can ask PostgreSQL. Keep the check of /primary as well.
+      an agent check can query PostgreSQL. Keep the check of /primary as well.
       See read_only_writes, retry_in_application
     """
 
@@ -32,7 +32,7 @@ enum CheckWritableBeforeRouting: SingleRemedy {
       sequels: (isOldPrimary ? [shutdown] : []) + [connection(in: advice)],
       risk: isOldPrimary
         ? "Sessions end in the middle of their work when the proxy marks a server DOWN."
-        : "Keep the proxy's check of /primary: a check that only asks whether a server is in recovery also accepts a "
+        : "Keep the proxy's check of /primary: a check that only tests whether a server is in recovery also accepts a "
           + "former primary without the leader lock.",
       verify: ["in a planned switchover, no client gets the error cannot execute … in a read-only transaction"],
       answers: [.readOnlyWrites]

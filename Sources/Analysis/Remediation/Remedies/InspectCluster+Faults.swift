@@ -71,8 +71,8 @@ extension InspectCluster {
     guard !left.isEmpty || advice.faults.isEmpty && !present.unasked.isEmpty else { return nil }
     let summary =
       left.isEmpty
-      ? "Ask again once every part can answer."
-      : "Give the cluster half a minute, and ask again. If nothing has changed, read the last lines of "
+      ? "Check again once every part can answer."
+      : "Give the cluster half a minute, and check again. If nothing has changed, read the last lines of "
         + (left.firstNonNil(\.member) ?? "its logs") + "."
     return Step(code: code, urgency: .now, summary: summary, commands: [advice.commands.check].compactMap(\.self))
   }

@@ -6,7 +6,7 @@ enum InspectCluster: RemedyDefinition {
   static let meanings: Glossary = """
     inspect_cluster: Check the current state of the cluster
       What it does: Runs failscope check where that reaches the cluster.
-      Otherwise it lists the members and asks each server whether it is primary, how far it has replayed, and since
+      Otherwise it lists the members and queries each server: whether it is primary, how far it has replayed, and since
       when it runs. If a server answers writes with an error, it looks for the reason of that error instead.
       Why it helps: Writes still fail at the end of the log, and the log does not show what would help. That depends on
       the current state of the cluster.
@@ -195,7 +195,7 @@ enum InspectCluster: RemedyDefinition {
     if advice.commands.dueCheck == nil, advice.context.isManagerShown {
       step.commands += queries.map(\.essential)
     } else if advice.commands.dueCheck == nil, !queries.isEmpty {
-      step.sequels = [Step.Sequel("or, without Patroni, ask each server", queries)]
+      step.sequels = [Step.Sequel("or, without Patroni, query each server", queries)]
     }
     let leader = advice.leaderName
     if isUnsure {
@@ -234,7 +234,7 @@ enum InspectCluster: RemedyDefinition {
         "Check whether \($0) still accepts writes beside \(advice.leaderName): no line shows that it stopped. If both "
           + "answer f, there are two primaries."
       }
-        ?? "Ask \(listText(names)) for their role. If two answer f with the same identifier, one cluster has two primaries: "
+        ?? "Query \(listText(names)) for their role. If two answer f with the same identifier, one cluster has two primaries: "
         + "keep clients away from one, and compare scope and DCS in their configurations.",
       commands: names.map { advice.commands.query(query, on: advice.context.member($0)).essential },
       verify: ["only one server of the cluster answers f"],

@@ -79,7 +79,7 @@ package struct Present: Hashable, Sendable {
       clause(open, "sends writes to \(target)", "send writes to \(target)"),
       entrances.isEmpty ? "no proxy or pooler was found" : nil,
     ].compactMap(\.self)
-    return "Asked at \(at.timeOfDay.prefix(8))\(clauses.isEmpty ? "" : ": ")\(clauses.joined(separator: "; "))."
+    return "Queried at \(at.timeOfDay.prefix(8))\(clauses.isEmpty ? "" : ": ")\(clauses.joined(separator: "; "))."
   }
 }
 

@@ -48,7 +48,7 @@ extension Check {
   var sourceText: String {
     let answered = asked.filter(\.isAnswered).map(\.place)
     let silent = asked.filter { !$0.isAnswered }.map(\.place)
-    let places = answered.isEmpty ? "No address answered" : "Asked \(listText(answered))"
+    let places = answered.isEmpty ? "No address answered" : "Queried \(listText(answered))"
     let rest = silent.isEmpty ? "" : "; no answer from \(listText(silent))"
     let until = reportedUntil.map { " The report's log ends at \(startText($0)) \(zoneName)." } ?? ""
     return "\(places)\(rest), at \(startText(checkedAt)) \(zoneName).\(until) Nothing was changed."

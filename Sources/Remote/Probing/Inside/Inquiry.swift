@@ -128,13 +128,13 @@ package struct Inquiry {
   private func unasked(at site: Site) -> [String] {
     var clauses: [String] = []
     if needsScript(site), let failure = site.failure ?? failures[site.node] {
-      clauses.append("\(site.node) could not be asked: \(failure.prefix { $0 != ";" })")
+      clauses.append("\(site.node) could not be queried: \(failure.prefix { $0 != ";" })")
     }
     if let reason = site.survey?.unasked["patroni"] {
-      clauses.append("Patroni on \(site.node) could not be asked: \(reason)")
+      clauses.append("Patroni on \(site.node) could not be queried: \(reason)")
     }
     if members.count(where: { $0.site.node == site.node }) > Survey.mostInstances {
-      clauses.append("\(site.node) could not be asked: it has more than \(Survey.mostInstances) members")
+      clauses.append("\(site.node) could not be queried: it has more than \(Survey.mostInstances) members")
     }
     return clauses
   }
@@ -148,7 +148,7 @@ package struct Inquiry {
   /// Clauses on the members that run somewhere else.
   private func strangers(to answers: InsideAnswers) -> [String] {
     if members.isEmpty, sites.allSatisfy({ $0.failure == nil || $0.container != nil }) {
-      return ["no member could be asked: Patroni was found nowhere"]
+      return ["no member could be queried: Patroni was found nowhere"]
     }
     let known = Set(answers.members.map(\.name))
     let listed = answers.members.flatMap { $0.agent?.listing?.members ?? [] }.filter { member in
@@ -157,7 +157,7 @@ package struct Inquiry {
     }
     let reason =
       sites.contains { $0.container == nil } ? "it is on none of the hosts that answered" : "it is not in this project"
-    return listed.map { "\($0.name.isHarmless ? $0.name : "a member") could not be asked: \(reason)" }
+    return listed.map { "\($0.name.isHarmless ? $0.name : "a member") could not be queried: \(reason)" }
   }
 
   /// Adds the real paths, users and units.

@@ -116,16 +116,16 @@ struct Member {
   var unasked: [String] {
     guard let survey = site.survey else { return [] }
     if patroni.process == .unknown {
-      let clause = "Patroni on \(site.node) could not be asked: its port answers, but its process was not found"
+      let clause = "Patroni on \(site.node) could not be queried: its port answers, but its process was not found"
       return survey.unasked["patroni"] == nil ? [clause] : []
     }
     if postgres.process == .unknown, let reason = survey.unasked["postgresql"] {
-      return ["PostgreSQL on \(name) could not be asked: \(reason)"]
+      return ["PostgreSQL on \(name) could not be queried: \(reason)"]
     }
     guard process != nil || !postmasters.isEmpty else { return [] }
     let lacksRights = site.container == nil && ![0, account?.user].contains(site.survey?.user)
     func clause(_ subject: String, _ reason: String) -> String {
-      "\(subject) could not be asked: \(reason)\(lacksRights ? "; add --sudo" : "")"
+      "\(subject) could not be queried: \(reason)\(lacksRights ? "; add --sudo" : "")"
     }
     guard let reply, failure == nil else { return [clause(name, failure ?? MemberReply.unreadable)] }
     if patroni.isRunning, reply.rest("patroni") == nil { return [clause(name, MemberReply.unconfigured)] }

@@ -55,7 +55,7 @@ struct StoreHealth {
     } else if heard.contains(where: \.hasExpiredCertificate) {
       store.health = .expiredCertificate
     } else if let doubt = heard.first(where: \.isUnasked) {
-      unasked.append("etcd on \(program.node) could not be asked: \(doubt.unanswered.words)")
+      unasked.append("etcd on \(program.node) could not be queried: \(doubt.unanswered.words)")
     } else if !heard.isEmpty {
       store.health = .silent
     }

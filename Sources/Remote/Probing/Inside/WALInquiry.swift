@@ -44,7 +44,7 @@ struct WALInquiry {
   /// Nil if the member's WAL can be read.
   private func unreadable(_ member: Member) -> DivergedWAL? {
     switch member.site.container?.state {
-    case nil, "running": member.site.survey == nil ? .outOfReach(on: member.name, "it could not be asked") : nil
+    case nil, "running": member.site.survey == nil ? .outOfReach(on: member.name, "it could not be queried") : nil
     case "removed": .outOfReach(on: member.name, "its container was removed")
     default: project == nil ? .inStoppedContainer(of: member.name) : nil
     }
@@ -59,7 +59,7 @@ struct WALInquiry {
     } catch {
       return .outOfReach(on: member.name, "the throwaway container failed (\(error.reason))")
     }
-    guard let answer else { return .outOfReach(on: member.name, "it could not be asked") }
+    guard let answer else { return .outOfReach(on: member.name, "it could not be queried") }
     guard var wal = DivergedWAL(answer, of: member) else { return nil }
     wal.systemIdentifier = lineage["system"]?.string
     if wal.hasCommits == true, let changes = answer["changes"],

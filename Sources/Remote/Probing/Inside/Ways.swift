@@ -35,7 +35,7 @@ struct Ways {
       $0.program.trouble == nil && ($0.program.isRunning || $0.site.survey != nil) && followsPrimary($0)
         && way(of: $0) == .unknown
     }.map {
-      "\($0.title) could not be asked where it leads: \(obstacle(of: $0))"
+      "\($0.title) could not be queried for its route: \(obstacle(of: $0))"
     }
   }
 
@@ -219,7 +219,7 @@ struct Ways {
     guard entrance.route?.port != nil else { return "its port for writes was not found" }
     let sessions = sessions(through: entrance)
     if sessions.contains(where: { $0.identity != nil }) {
-      return "a session ends on a server that was not asked, or has changed its role"
+      return "a session ends on a server that was not queried, or has changed its role"
     }
     if let refusal = refusal(by: entrance) { return refusal }
     if mayDivert(entrance) { return "a use_backend rule may choose a server outside the cluster" }

@@ -117,7 +117,7 @@ extension WaitList {
     // The DCS notifies the candidates, so only a long election can have waited for the next loop.
     let bound: WaitBound = hasLock && (seconds ?? 0) > Slack.peer ? .haLoop : .unsettable
     return Wait(.election, after: [.lockFree], until: milestones.leaderElectedAt, "the election") {
-      "The candidates asked each other for their WAL positions; a member that does not answer costs a timeout."
+      "The candidates queried each other for their WAL positions; a member that does not answer costs a timeout."
     }.bounded(bound, by: hasLock ? [advice(.loopWait)] : [])
   }
 

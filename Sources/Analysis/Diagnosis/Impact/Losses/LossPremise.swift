@@ -125,7 +125,7 @@ struct LossPremises: ReadsObservations {
     }
     // A synchronous standby has the commit, whatever becomes of the primary's disk.
     if needed == .localFlush, all.contains(where: { !$0.usesFsync }) { return "fsync is off" }
-    return answers.isEmpty ? "no server could be asked for synchronous_commit" : nil
+    return answers.isEmpty ? "no server could be queried for synchronous_commit" : nil
   }
 
   // MARK: - The old primary cannot commit any more
