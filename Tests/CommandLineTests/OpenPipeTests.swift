@@ -10,7 +10,7 @@ struct OpenPipeTests {
     try session.type("tail -n +1 -f \(failover) | failscope \(options)", "Enter")
     #expect(try session.screen(with: "36.3 s").contains("q quit"))
     try session.type("C-c")
-    let screen = try session.screen(with: "More: --full")
+    let screen = try session.screen(with: "Evidence: --full")
     #expect(screen.contains(try failscope("--width 100 \(failover)").output))
   }
 

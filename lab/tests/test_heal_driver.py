@@ -12,7 +12,7 @@ from failscope_lab.heal.site import Site
 from .test_heal_sites import LAYOUT
 
 CHECK = "failscope check --compose"
-MORE = "\nMore: --full shows the evidence; failscope\ncheck --compose asks the cluster.\n"
+MORE = "\nEvidence: --full. Now: failscope\ncheck --compose.\n"
 
 
 def entry(text: str, *command: str) -> dict:

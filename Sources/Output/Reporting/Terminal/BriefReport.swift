@@ -60,23 +60,23 @@ struct BriefReport {
       page.labelled(now.label, now.text, style: now.style, most: 12)
       page.blank()
     }
-    let gain = summary.steps.allSatisfy(\.brief.hints.isEmpty) ? "asks the cluster" : "fills in values"
     page.append(rows)
     // A last line that leads to a command always stays.
     if cut == .footer, check == nil, options.restCommand == nil { return page }
     if cut < .footer { page.blank() }
-    // After `tail`, the last line leads to a command of its own.
-    let more =
-      if options.restCommand != nil {
-        "\(options.rest) shows the evidence\(check.map { "; \($0) \(gain)" } ?? "")"
-      } else if let check {
-        "\(options.rest), failscope timeline. \(check) \(gain)"
-      } else {
-        "\(options.rest) shows the evidence, and failscope timeline the events"
-      }
-    page.paragraph("More: \(more).", style: .faint)
+    page.paragraph(footer, style: .faint)
     if let command = options.restCommand { page.command(command, indent: 2) }
     return page
+  }
+
+  /// The commands that show more; the timeline is left out if the line would be longer than 80 columns.
+  private var footer: String {
+    let purpose: String = summary.steps.allSatisfy(\.brief.hints.isEmpty) ? "Now" : "To fill in the values"
+    let evidence: String = "Evidence: \(options.rest)."
+    let query: String = check.map { " \(purpose): \($0)." } ?? ""
+    let whole: String = "\(evidence) Timeline: failscope timeline.\(query)"
+    // After `tail`, the last line leads to a command of its own.
+    return options.restCommand == nil && whole.count <= 80 ? whole : evidence + query
   }
 
   private var state: Run {

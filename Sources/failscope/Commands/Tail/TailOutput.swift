@@ -106,7 +106,7 @@ struct TailOutput {
   private func last(_ state: LiveState, _ command: FullReportCommand) -> String? {
     guard let report = state.fullReport else { return nil }
     let display = Display.standardOutput
-    let rest = command.needsPipe ? "with the log piped in, the command below" : "the command below"
+    let rest = command.needsPipe ? "pipe the log into the command below" : "run the command below"
     let options = TerminalOptions(
       width: display.width(nil),
       color: isColored,
