@@ -197,7 +197,7 @@ extension RootCauseReader {
     let around = Window(from: down.at - facts.tracks.timing.ttl, to: down.at + Slack.report)
     if let killed = facts.episode(.killedAgent, of: leader, in: around)?.first {
       stopped.support(0.85, by: [killed, down]) {
-        "\(facts.tracks.agentName) on \(leader), which answers the proxy's health check, was killed."
+        "\(facts.tracks.agentName) on \(leader) was killed, so the proxy's health check failed."
       }
       return stopped
     }
@@ -213,20 +213,20 @@ extension RootCauseReader {
     }
     stalled.earliest = stall?.window.from
     stalled.support(0.75, if: stall.map { $0.window.from < down.at } ?? false, by: [down, stall?.lifeSign]) {
-      "\(facts.tracks.agentName) on \(leader), which answers the proxy's health check, logged nothing while PostgreSQL kept "
-        + "running."
+      "\(facts.tracks.agentName) on \(leader) hung, so the proxy's health check failed. "
+        + "It logged nothing while PostgreSQL kept running."
     }
     let pause = facts.tracks.standstills(of: leader).first { $0.silence.contains(down.at) }
     stalled.support(0.6, if: stall == nil && pause != nil, by: [pause?.last, down]) {
-      "\(facts.tracks.agentName) on \(leader), which answers the proxy's health check, logged nothing\(pause?.silence.lengthText ?? ""): "
-        + "it stood still, or its whole host did."
+      "\(facts.tracks.agentName) on \(leader) or its whole host hung, so the proxy's health check failed. "
+        + "It logged nothing\(pause?.silence.lengthText ?? "")."
     }
     // A thread of ZooKeeper's client keeps the session, so the lock does not show that Patroni's loop runs.
     let isLockNoProof: Bool = facts.storeName == "zookeeper" && stall == nil && pause == nil
     let agent: AgentHistory? = facts.tracks.agents[leader]
     let last: Occurrence? = agent?.silence(reaching: down.at) == nil ? nil : agent?.lastSign(upTo: down.at)
     stalled.support(0.7, if: isLockNoProof && last != nil, by: [last, down]) {
-      "\(facts.tracks.agentName) on \(leader), which answers the proxy's health check, has fallen silent. "
+      "\(facts.tracks.agentName) on \(leader) has fallen silent, and the proxy's health check fails. "
         + "Its ZooKeeper session keeps the leader lock, so no standby takes over."
     }
     return stalled

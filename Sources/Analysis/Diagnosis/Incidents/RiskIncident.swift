@@ -43,7 +43,7 @@ extension RiskSpan {
       ("the configuration of \(name) \(verb("has", "had")) errors", "its next start would fail", .configurationError)
     case .dcsMember:
       (
-        "the DCS \(verb("lacks", "lacked")) its member \(name)", "losing another one may stop the cluster",
+        "the DCS member \(name) \(be) unreachable", "losing another one may stop the cluster",
         .dcsUnreachable
       )
     case .dcsContact:
