@@ -140,12 +140,12 @@ private let contract = """
     input input
     cluster cluster
     incidents [incident]: In time order
-    undated_incidents [incident]?+: Those that only lines without a time show, in a log whose other lines have times
-    timeline_outside_incidents [timeline_entry]?+: With the incidents' rows, the timeline of the whole log
-    findings [finding]: Those that belong to no incident
-    remediation [remedy]: What to do about them, in order of urgency
-    plan [remedy]?+: What to do about the cluster as the log leaves it, in the order of doing it
-    notable [notable]: The deciding line, then the worst first
+    undated_incidents [incident]?+: Incidents seen only in lines without a time, in a log whose other lines have times
+    timeline_outside_incidents [timeline_entry]?+: The timeline rows that belong to no incident
+    findings [finding]: Findings that belong to no incident
+    remediation [remedy]: What to do about those findings, in order of urgency
+    plan [remedy]?+: The steps for the state at the end of the log, in the order in which to take them
+    notable [notable]: The line marked `deciding`, then the others by severity
     coverage [coverage]
     settings_observed [observed_setting]
     verdict verdict
@@ -165,9 +165,9 @@ private let contract = """
     over flag?+: Outside incidents: true if a later line shows that it is over
   $incident: One chain of cause and effect
     id text: The same in every run over the same incident
-    key text?+: Of a change of leader: the new leader and the minute, whichever other sources were read
+    key text?+: For a change of leader: the new leader and the minute; the same whichever logs were read
     kind IncidentKind
-    risk risk?+: Of a lasting trouble: which one it is
+    risk risk?+: For the kind lasting_trouble: which problem it is
     status IncidentStatus
     severity Severity
     title text
@@ -188,7 +188,7 @@ private let contract = """
     phases [phase]: They may overlap
     downtime [downtime_segment]: Consecutive segments that partition the write outage exactly
     other_outages [other_outage]?+: Cause and waits of the other write outages; of very many, the longest
-    what_if what_if?: What the write outage would have been with other settings; null if nobody asked, or there was none
+    what_if what_if?: What the write outage would have been with other settings; null without --what-if or without an outage
     timeline [timeline_entry]
     findings [finding]
     remediation [remedy]: In order of urgency
@@ -196,13 +196,13 @@ private let contract = """
     from instant
     cause root_cause
     downtime [downtime_segment]
-  risk: A trouble that lasts while writes may work
+  risk: A persistent problem, during which writes may still work
     code RiskCode
     subject text: A member, a slot or a program
   interim_leader: A member that took over and was replaced in turn
     member text?
     from instant
-  $root_cause: The best explanation, and those that it beat
+  $root_cause: The most likely cause, and the rejected alternatives
     code RootCauseCode
     member text?
     component text?
@@ -220,7 +220,7 @@ private let contract = """
     code RootCauseCode
     confidence share
     rejected_because text
-  $milestones: The instants that matter
+  $milestones: The key times of the incident
     fault_at instant?
     first_error_at instant?
     lock_free_at instant?
@@ -254,16 +254,16 @@ private let contract = """
     suggested text?
   $what_if: What a write outage would have been with other settings
     settings [asked_setting]
-    duration_s length?: null where the log does not allow to say it
+    duration_s length?: null if the log is not enough to calculate it
     min_s length?
     max_s length?
     segments [what_if_segment]: Their durations add up to duration_s
-    unanswered [text]: What cannot be said, and settings that bound nothing here
+    unanswered [text]: What could not be calculated, and settings that have no effect on this outage
     violations [text]: Rules of the components that the settings break
-  asked_setting: A setting that was asked about
+  asked_setting: A setting given with --what-if
     component text
     setting text
-    value text: The value that was asked about
+    value text: The value given with --what-if
     observed text?: The value that the log shows
   what_if_segment: One wait of the outage, as it was and as it would have been
     waiting_for text
@@ -272,7 +272,7 @@ private let contract = """
     min_s length
     max_s length
     explanation text
-  $timeline_entry: An event of the story
+  $timeline_entry: A row of the timeline
     at instant
     uncertainty_s length
     source text
@@ -281,22 +281,22 @@ private let contract = """
     kind text
     summary text
     evidence evidence
-    count count?+: The number of acts, if there are several
-    deciding flag?+: True for a landmark, an edge of an outage, or a line on which the cause or a long wait rests
+    count count?+: The number of events in this row, if there are several
+    deciding flag?+: True for a role change, the start or end of an outage, or evidence of the cause or of a long wait
   $remedy: What to do about findings
     code RemedyCode
     urgency Urgency
     member text?+: Null if it is for the whole cluster
     summary text
-    commands [text]: What follows a comment waits for a person; failscope runs none of them
+    commands [text]: Commands after a comment need a decision by a person; failscope runs none of them
     risk text?
     preconditions [text]
     verify [text]
     answers [FindingCode]
-    brief brief?+: Null for a lesson that can wait
+    brief brief?+: Null for a preventive step that can wait
   brief: The step as the first screen gives it to a person
     text text: What to do, with the condition and the risk that matter
-    command [text]: The lines to type; unlike commands, they wait for no decision
+    command [text]: The lines to type; unlike `commands`, they have no comments that ask for a decision
     hints [text]: Where to find the values of placeholders
   $impact: What the incident did to clients
     write_outage impact_window?: The longest
@@ -319,7 +319,7 @@ private let contract = """
     duration_s length?
     min_s length?
     max_s length?
-    observed_by Observer: The best witness that the log has
+    observed_by Observer: The most reliable source that shows it
   $lost_writes: Whether confirmed writes are missing on the new primary
     verdict LostWritesVerdict
     scope LostWritesScope?+: For whose writes `none` is proven
@@ -370,7 +370,7 @@ private let contract = """
     sources [source]
     lines count
     bytes count
-    recognised_lines count: Lines that a parser claimed, with the rest of their records
+    recognised_lines count: Lines that a parser recognised, with their continuation lines
     prose_lines count?+: Lines of a pasted text that a person wrote; null for plain logs
     configuration_lines count?+: Lines of configurations in it
     event_count count: Lines that became events
@@ -390,10 +390,10 @@ private let contract = """
     last_at instant?
     clock clock
     client client?+: null unless it was read as a client that has no parser
-  client: What a client's lines were taken to show
+  client: How a client's log was interpreted
     shows ClientUse
     evidence evidence: Its first success, or else its first failure
-  clock: How the source's clock stands to the others
+  clock: The source's time zone, and its clock's offset from the others
     zone text
     zone_from ZoneOrigin
     offset_s number?: How far it is ahead of the others
@@ -416,18 +416,18 @@ private let contract = """
     role_at_end MemberRole
     state_at_end MemberState
     timeline_at_end count?
-  notable: A line that tells of trouble or of a change; but for the deciding one, no incident cites it
+  notable: A line that reports a problem or a change; incidents cite only the one marked `deciding`
     evidence evidence: The first line that says it
     count count: How often it is said
     severity Severity
     member text?
     meaning text
     advice text?: What to do about it; null where nothing need be done
-    detail text?+: The rest of its record that says why
-    cause flag?+: True if it names what has to be mended, and is no mere symptom
+    detail text?+: The continuation lines that give the reason
+    cause flag?+: True if it names a cause to fix, not just a symptom
     open flag?+: True if it lasts, and false if a later line shows that it is over
     deciding flag?+: True for the one line that says most about what is wrong
-    noise flag?+: True if nothing of the cluster failed with it
+    noise flag?+: True if no part of the cluster failed at that time
   coverage: What the log of one component of one member covers
     member text?
     component text
@@ -444,7 +444,7 @@ private let contract = """
     from instant
     to instant
     duration_s length
-  observed_setting: A setting that the log states or gives away
+  observed_setting: A setting that the log states or implies
     component text
     setting text
     value text?
@@ -457,19 +457,19 @@ private let contract = """
     status VerdictStatus
     headline text
     state text?+: The headline without the title of an incident or a step
-    presumption text?+: What an all-clear only presumes; the headline ends with it
+    presumption text?+: What a healthy or recovered status assumes without proof; the headline ends with it
     parts verdict_parts?+
-    asked instant?+: When `failscope check` asked the cluster; `parts.service` then has what works
+    asked instant?+: When `failscope check` queried the cluster; `parts.service` then says what works
     clusters [cluster_verdict]?+: If `failscope check` has found several clusters, the verdict on each, the worst first
   cluster_verdict: The state of one of several clusters
     name text: Patroni's scope; under Citus, `scope/group`
     status VerdictStatus
     headline text
   verdict_parts: The verdict in pieces, so that a screen can say each fact once
-    title text: The worst that is true now
+    title text: The most serious current condition
     explained flag: Whether an incident accounts for the state
     lack text?: What is still broken, as a clause
     service text?: What clients get, as a sentence
-    doubts [text]: What no line shows
-    evidence [evidence]: The lines that the title tells
+    doubts [text]: What the log leaves unproven
+    evidence [evidence]: The lines that support the title
   """

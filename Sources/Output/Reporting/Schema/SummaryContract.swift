@@ -14,7 +14,7 @@ let summaryContract = """
     notes [text]: What else the first screen says
   incident: One chain of cause and effect
     id text
-    key text?+: Of a change of leader: the new leader and the minute, whichever other sources were read
+    key text?+: For a change of leader: the new leader and the minute; the same whichever logs were read
     title text
     kind IncidentKind
     severity Severity
@@ -26,12 +26,12 @@ let summaryContract = """
     timeline_to count?+: The ID of the new timeline
     last_replayed_lsn text?+: Up to where the new primary had replayed WAL when it was promoted
     write_outage_s length?: The longest time without writes; a lower bound where the title says so
-    total_write_outage_s length?+: All its times without writes, one that has not ended as far as the log goes
+    total_write_outage_s length?+: The sum of its write outages; one that has not ended counts until the end of the log
     write_outage_min_s length?+: The longest time without writes lasted at least this long
-    write_outage_max_s length?+: And at most this long; null if the log gives no upper bound
+    write_outage_max_s length?+: The longest time without writes lasted at most this long; null if the log gives no upper bound
     write_outage_so_far_s length?+: For how long writes have failed at least; null unless the log ends during an outage
     failed_writes count?+: The writes that failed in the clients' logs; null without such a log
-    clients text?: The effect on clients; null if title and timeline have it
+    clients text?: The effect on clients; null if it would only repeat the title and the timeline
     cause cause
     lost_writes lost_writes
     dual_primary DualPrimaryVerdict
@@ -44,7 +44,7 @@ let summaryContract = """
     text text
   lost_writes: Whether confirmed writes are missing
     verdict LostWritesVerdict
-    text text?: null where the primary was never in question
+    text text?: null if the incident did not affect the primary
     why text?+: Why the new primary lacks them, and which setting prevents that
     lower count?+: The fewest lost writes
     upper count?+: The most lost writes
@@ -66,7 +66,7 @@ let summaryContract = """
     text text
     is_whole flag: false if risk, preconditions and commands are only in the full report
     instruction text?+: For a person: what to do, with the condition and the risk that matter
-    plain_command text?+: What that person types; unlike commands, it waits for no decision
+    plain_command text?+: The command to type; unlike `commands`, it has no comments that ask for a decision
     risk text?
     preconditions [text]
     commands [text]: The lines of one block for a shell, which stops at the first failure
