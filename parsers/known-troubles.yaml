@@ -214,7 +214,7 @@ troubles:
       - '^Got response from … //127.0.0.1: … "role": "primary" | ^Got response from … //127.0.0.1: … "role": "master" | ^Got response from … //localhost: … "role": "primary" | ^Got response from … //localhost: … "role": "master" | ^Got response from … //0.0.0.0: … "role": "primary" | ^Got response from … //0.0.0.0: … "role": "master"'
       - '^Member … exceeds maximum replication lag'
     quote: 2
-    says: 'The lag may not be real: a primary answered at the candidate''s address, which is a local one, so the leader probably queried itself.'
+    says: 'The lag may not be real: a primary answered at the candidate''s address, which is a local one, so the leader probably reached itself.'
     advice: 'Set restapi.connect_address on each member to its own address as the others reach it, and reload Patroni.'
     example: |
       2025-08-10 21:57:43,740 INFO: received switchover request with leader=pg1 candidate=pg2 scheduled_at=None
