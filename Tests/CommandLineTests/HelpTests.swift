@@ -20,12 +20,13 @@ struct HelpTests {
     #expect(outcome.output == expected)
 
     let scratch: ScratchDirectory = try ScratchDirectory()
-    let path: String = try scratch.write(try Repository.text(failover), to: "version")
+    _ = try scratch.write(try Repository.text(failover), to: "version")
     var program: BuiltProgram = BuiltProgram(["version"])
-    program.directory = URL(fileURLWithPath: path).deletingLastPathComponent()
+    program.directory = scratch.url
     let report: String = try program.run().output
     #expect(report.contains("Failover pg1"))
-    #expect(FileManager.default.fileExists(atPath: scratch.path("version")))
+    let names: [String] = try scratch.names()
+    #expect(names == ["version"])
   }
 
   @Test("the help lists the exit statuses", arguments: ["--help", "analyze --help"])
@@ -67,6 +68,44 @@ struct HelpTests {
     let one = try failscope("explain timeline-split")
     #expect(one.status == 0)
     #expect(one.output.hasPrefix("timeline_split (phase, finding)"))
+  }
+
+  @Test("no help text has a word of the source code's own vocabulary")
+  func plainHelp() throws {
+    let topics: [String] = try Self.subcommands()
+    for topic in topics + [""] {
+      let outcome: BuiltProgram.Outcome = try failscope("help \(topic)")
+      let found: [String] = Self.words(Self.privateWords + ["ask", "asks", "asked"], in: outcome.output)
+      #expect(outcome.status == 0)
+      #expect(found.isEmpty, "help \(topic): \(found)")
+    }
+  }
+
+  @Test("nor has a schema or the list of codes", arguments: ["schema", "schema --summary", "explain"])
+  func plainReference(line: String) throws {
+    // As a verb, "act" is ordinary English, and `entrance` is a code.
+    let unwanted: [String] = Self.privateWords.filter { $0 != "act" && $0 != "entrance" }
+    let found: [String] = Self.words(unwanted, in: try failscope(line).output)
+    #expect(found.isEmpty, "\(found)")
+  }
+
+  /// A cause may say that someone asked for a switchover, which is a request and no query.
+  @Test("nor has a first screen", arguments: Sample.allCases)
+  func plainScreen(_ sample: Sample) throws {
+    let screen: String = try Repository.text(sample.golden("brief.txt"))
+    let found: [String] = Self.words(Self.privateWords + ["ask", "asks"], in: screen)
+    #expect(found.isEmpty, "\(found)")
+  }
+
+  private static let privateWords: [String] = [
+    "trouble", "troubles", "landmark", "landmarks", "act", "acts", "sign", "signs", "premise", "premises", "entrance",
+    "entrances", "all-clear",
+  ]
+
+  /// Those of `unwanted` that the text has as whole words; a code such as `lasting_trouble` is one word.
+  private static func words(_ unwanted: [String], in text: String) -> [String] {
+    let all: [Substring] = text.lowercased().split { !$0.isLetter && $0 != "-" && $0 != "_" }
+    return all.map { String($0) }.filter { unwanted.contains($0) }
   }
 
   /// The subcommands as they are typed, such as `tail` and `parsers list`, without `help`.
