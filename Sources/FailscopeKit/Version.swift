@@ -1,3 +1,3 @@
 public enum Version {
-  public static let current = "0.7.0"
+  public static let current = "0.8.0"
 }
