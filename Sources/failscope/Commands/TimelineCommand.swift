@@ -49,8 +49,10 @@ struct TimelineCommand: ParsableCommand {
 
   @Option(
     name: .customLong("format"),
-    help:
-      "Format of the timeline. json has all rows, and each component's states over time. (default: by the name of the output file, else terminal)"
+    help: ArgumentHelp(
+      "Format of the timeline. json has all rows, and each component's states over time. "
+        + "(default: by the name of the output file, else terminal)"
+    )
   )
   var chosenFormat: Format?
 
