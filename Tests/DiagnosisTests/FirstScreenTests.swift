@@ -23,7 +23,7 @@ struct FirstScreenTests {
     let report = try scenario.report()
     let screen = terminal(report, options: TerminalOptions(width: 600, isBrief: true))
     let rows = screen.split(separator: "\n").map(String.init)
-    let told = rows.prefix { $0 != "Next" && $0 != "Soon" }.filter {
+    let told = rows.prefix { $0 != "Next" && $0 != "Follow-up" }.filter {
       $0.first?.isLetter == true && !$0.hasPrefix("Line")
     }
     let sentences = told.flatMap {

@@ -57,7 +57,7 @@ def is_urgent(screen: str) -> bool:
 
 def steps(screen: str, plan: list[dict]) -> tuple[list[Step], list[str]]:
     """The steps as they are printed, and where they differ from the report's plan."""
-    section = re.search(r"^(?:Next|Soon)\n((?: .*\n)+)", screen, re.M)
+    section = re.search(r"^(?:Next|Follow-up)\n((?: .*\n)+)", screen, re.M)
     shown: list[Step] = []
     for text in re.split(r"^ {1,2}\d+\. ", section[1], flags=re.M)[1:] if section else []:
         shown.append(step(text, plan, shown[-1] if shown else None))

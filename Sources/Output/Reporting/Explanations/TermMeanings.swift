@@ -469,7 +469,7 @@ let synonyms: [String: [String]] = [
   "recognised": ["partly_recognised"],
   "redaction": ["redact", "pseudonym"],
   "reinit": ["rebuild", "rebuilt"],
-  "remedy": ["advice", "remediation", "remedies", "step", "next"],
+  "remedy": ["advice", "remediation", "remedies", "step", "next", "follow_up"],
   "replay": ["replayed", "recovery", "redo"],
   "replica": ["standby", "secondary"],
   "replication": ["asynchronous"],

@@ -9,7 +9,7 @@ struct Answer {
     case loss = "Data lost?"
     case lossReason = "Why lost:"
     case waits = "Why so long:"
-    case soon = "Soon:"
+    case soon = "Follow-up:"
     case advice = "Advice:"
     case known = "Known:"
     case trouble = "Problem:"

@@ -122,7 +122,7 @@ struct Summary {
   }
 
   var stepsTitle: String {
-    main != nil || steps.contains(where: \.isUrgent) ? "Next" : "Soon"
+    main != nil || steps.contains(where: \.isUrgent) ? "Next" : "Follow-up"
   }
 
   /// For a form with a fixed size: only the first cure is sure to keep its commands.
