@@ -159,7 +159,7 @@ drivers:         ## record anew how ten database drivers word their failures, in
 	@scripts/setup drivers
 	lab/lab drivers -o Tests/DiagnosisTests/Drivers
 
-e2e: build       ## play the fixed cases of chaos and heal: ten scenarios, the steps of docs/lab.md, and the advice beyond the first screen (root; RUNS=FOLDER)
+e2e: build       ## play the fixed cases of chaos and heal: ten scenarios, the steps of docs/reference/install.md, and the advice beyond the first screen (root; RUNS=FOLDER)
 	lab/lab chaos -o $(or $(RUNS),.build/e2e) --scenarios
 	lab/lab heal -o $(or $(RUNS),.build/e2e) --tour --rounds 2
 	lab/lab heal -o $(or $(RUNS),.build/e2e) --cures

@@ -1,5 +1,5 @@
 # A PostgreSQL HA cluster to break and to read: three etcd members, two PostgreSQL members under Patroni, HAProxy, PgBouncer and a
-# client that writes once a second. docs/lab.md says how to use it; lab/lab runs the same files without Docker.
+# client that writes once a second. docs/reference/install.md says how to use it; lab/lab runs the same files without Docker.
 #
 #   docker compose up --detach --wait
 #   docker compose kill pg1                                # the primary; or whatever you would like to understand

@@ -1,4 +1,4 @@
-# Alert rules for the metrics of `failscope tail --metrics`; docs/alerts.md lists the metrics.
+# Alert rules for the metrics of `failscope tail --metrics`; docs/reference/formats.md lists the metrics.
 groups:
   - name: failscope
     rules:

@@ -1,4 +1,4 @@
-# What to do about HAProxy's troubles; docs/troubles.md has the keys.
+# What to do about HAProxy's troubles; docs/reference/parsers.md has the keys.
 program: haproxy
 troubles:
 

@@ -1,4 +1,4 @@
-# Troubles of several lines, and those that stand in a traceback; docs/troubles.md has the keys.
+# Troubles of several lines, and those that stand in a traceback; docs/reference/parsers.md has the keys.
 program: patroni
 troubles:
   # --- Bugs of Patroni, from its release notes; none was reproduced ---------------------------------------------------

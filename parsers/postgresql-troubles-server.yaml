@@ -1,4 +1,4 @@
-# What to do about PostgreSQL's troubles with starting, logins, memory, files and damaged data; docs/troubles.md has the keys.
+# What to do about PostgreSQL's troubles with starting, logins, memory, files and damaged data; docs/reference/parsers.md has the keys.
 program: postgresql
 troubles:
   # Starting

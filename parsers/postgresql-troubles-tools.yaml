@@ -1,4 +1,4 @@
-# What to do about the troubles of PostgreSQL's tools; docs/troubles.md has the keys.
+# What to do about the troubles of PostgreSQL's tools; docs/reference/parsers.md has the keys.
 program: postgresql
 troubles:
   # Messages that the parser knows

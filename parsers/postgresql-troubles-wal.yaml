@@ -1,4 +1,4 @@
-# What to do about PostgreSQL's troubles with WAL, recovery, backups and replication; docs/troubles.md has the keys.
+# What to do about PostgreSQL's troubles with WAL, recovery, backups and replication; docs/reference/parsers.md has the keys.
 program: postgresql
 troubles:
   # Settings and files that recovery starts from

@@ -1,4 +1,4 @@
-# What to do about the troubles of PostgreSQL's server; docs/troubles.md has the keys.
+# What to do about the troubles of PostgreSQL's server; docs/reference/parsers.md has the keys.
 program: postgresql
 troubles:
   # Timelines that do not fit

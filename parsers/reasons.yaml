@@ -1,4 +1,4 @@
-# Why any program fails, whatever it was doing; the first one that fits counts. docs/troubles.md has the keys.
+# Why any program fails, whatever it was doing; the first one that fits counts. docs/reference/parsers.md has the keys.
 reasons:
   - id: no_space
     signs: ['No space left on device | no space left on device | Disk quota exceeded | disk quota exceeded']

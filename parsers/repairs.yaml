@@ -1,4 +1,4 @@
-# The lines that end a lasting trouble; docs/troubles.md has the keys.
+# The lines that end a lasting trouble; docs/reference/parsers.md has the keys.
 program: postgresql
 troubles:
   - id: server_reloaded

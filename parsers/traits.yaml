@@ -1,4 +1,4 @@
-# What the free text of events says, whichever program wrote them; docs/parsers.md explains the keys.
+# What the free text of events says, whichever program wrote them; docs/reference/parsers.md explains the keys.
 traits:
   # The agent
   - trait: renews_lock

@@ -1,4 +1,4 @@
-# What holds for an event of any program, unless a more exact rule says otherwise; docs/troubles.md has the keys.
+# What holds for an event of any program, unless a more exact rule says otherwise; docs/reference/parsers.md has the keys.
 troubles:
   - id: agent_start_failed
     events: [agent.start_failed]

@@ -1,4 +1,4 @@
-/// What a log shows about one cluster over time; docs/timeline.md lists subjects and values.
+/// What a log shows about one cluster over time; docs/reference/formats.md lists subjects and values.
 public struct ClusterTimeline: Hashable, Sendable {
   public enum Subject: String, CaseIterable, Sendable {
     case writes, pooler, route, lock, server, agent, replication, synchrony, dcs, start

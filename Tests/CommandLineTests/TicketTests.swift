@@ -10,7 +10,7 @@ struct TicketTests {
     let recipe: String
 
     init() throws {
-      let page = try Repository.text("docs/scripts.md").split(separator: "\n")
+      let page = try Repository.text("docs/sharing.md").split(separator: "\n")
       let line = page.first { $0.contains("| file-tickets ") }
       let found = String(try #require(line))
       let folder = try ScratchDirectory()

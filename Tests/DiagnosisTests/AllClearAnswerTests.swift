@@ -33,7 +33,7 @@ struct AllClearAnswerTests {
 
   @Test func manualHasTheSameRequirements() throws {
     let manual = try String(
-      contentsOf: Repository.root.appendingPathComponent("docs/check-reference.md"),
+      contentsOf: Repository.root.appendingPathComponent("docs/reference/check.md"),
       encoding: .utf8
     )
     let table = manual.split(separator: "\n").drop { !$0.hasPrefix("| requirement") }.prefix { $0.hasPrefix("|") }

@@ -53,8 +53,9 @@ struct LossPremiseTests {
   }
 
   @Test func theManualHasTheSameRows() throws {
-    let manual = try String(contentsOf: Repository.root.appendingPathComponent("docs/rules.md"), encoding: .utf8)
-    let rows = manual.split(separator: "\n").drop { !$0.hasPrefix("| premise |") }.dropFirst(2).prefix {
+    let page = Repository.root.appendingPathComponent("docs/reference/rules.md")
+    let manual = try String(contentsOf: page, encoding: .utf8)
+    let rows = manual.split(separator: "\n").drop { !$0.hasPrefix("| condition |") }.dropFirst(2).prefix {
       $0.first == "|"
     }
     let names = rows.map { $0.split(separator: "|")[0].trimmingCharacters(in: .whitespaces) }

@@ -55,7 +55,7 @@ class Alertmanager(Case):
         self.addCleanup(server.server_close)
         self.addCleanup(server.shutdown)
         threading.Thread(target=server.serve_forever, daemon=True).start()
-        route = re.search(r"```yaml\n(route:.*?)```", (TOP / "docs/alerts.md").read_text(), re.S).group(1)
+        route = re.search(r"```yaml\n(route:.*?)```", (TOP / "docs/live.md").read_text(), re.S).group(1)
         hook = f"{{url: 'http://127.0.0.1:{server.server_port}', send_resolved: false}}"
         self.write("settings.yml", route + f"receivers: [{{name: default}}, {{name: on-call, webhook_configs: [{hook}]}}]\n")
         self.start("server", "prometheus-alertmanager --config.file=settings.yml --storage.path=data "

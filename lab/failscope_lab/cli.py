@@ -122,7 +122,7 @@ def add_heal(commands: argparse._SubParsersAction) -> None:
     kinds = heal.add_mutually_exclusive_group()
     kinds.add_argument("--containers", action="store_true", help="use docker-compose.yml in place of the seed's stack")
     kinds.add_argument("--hosts", action="store_true", help="use Debian hosts with systemd, over ssh")
-    kinds.add_argument("--tour", action="store_true", help="without seeds: run the steps of docs/lab.md, and check the outages that are told")
+    kinds.add_argument("--tour", action="store_true", help="without seeds: run the steps of docs/reference/install.md, and check the outages that are told")
     kinds.add_argument("--cures", nargs="*", metavar="WORD",
                        help="without seeds: try the advice that needs a decision or can wait, in the cases with such a word in their name")
     kinds.add_argument("--stops", nargs="*", choices=stops.CASES, metavar="CASE",

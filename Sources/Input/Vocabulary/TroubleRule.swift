@@ -1,4 +1,4 @@
-/// Which lines show a trouble, and what to do about it; docs/troubles.md explains each key.
+/// Which lines show a trouble, and what to do about it; docs/reference/parsers.md explains each key.
 public struct TroubleRule: Hashable, Sendable {
   public enum Rank: String, CaseIterable, Sendable { case cause, symptom, harmless }
   public enum Severity: String, CaseIterable, Sendable { case critical, warning, info }

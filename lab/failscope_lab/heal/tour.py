@@ -1,4 +1,4 @@
-"""`lab/lab heal --tour`: runs the steps of docs/lab.md on docker-compose.yml and checks them.
+"""`lab/lab heal --tour`: runs the steps of docs/reference/install.md on docker-compose.yml and checks them.
 
 After each step clients must be able to write again within the time that the settings promise, and failscope must tell the outage that
 the observer saw: from the saved log, and live.

@@ -107,7 +107,7 @@ public struct CheckedMember: Encodable, Hashable, Sendable {
   public var name: String
   /// Completes a sentence about the member: `streams from pg2 on timeline 5`.
   public var summary: String
-  /// Such as `streaming`; docs/check-reference.md lists the values.
+  /// Such as `streaming`; docs/reference/formats.md lists the values.
   public var condition: String
   public var facts: [CheckedFact] = []
   /// Whether it is out of service, or no source shows that it leads or follows the leader.

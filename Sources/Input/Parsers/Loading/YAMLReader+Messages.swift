@@ -1,6 +1,6 @@
 import Vocabulary
 
-/// Reads one parser file into its component; `docs/parsers.md` explains each key.
+/// Reads one parser file into its component; `docs/reference/parsers.md` explains each key.
 extension YAMLReader {
   private static let keys = [
     "component", "name", "role", "versions", "programs", "levels", "heads", "messages",

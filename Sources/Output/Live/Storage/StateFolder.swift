@@ -1,6 +1,6 @@
 import Platform
 
-/// The folder of `--state-dir`; docs/state-directory.md describes its format.
+/// The folder of `--state-dir`; docs/reference/formats.md describes its format.
 struct StateFolder {
   let path: String
 
