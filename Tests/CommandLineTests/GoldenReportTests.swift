@@ -37,6 +37,7 @@ struct GoldenReportTests {
       )
     } + [
       Case(arguments: ["timeline", "samples/seed-failover"], file: "seed-failover/timeline.txt"),
+      Case(arguments: ["timeline", "samples/seed-rejoin-failed"], file: "seed-rejoin-failed/timeline.txt"),
       Case(arguments: ["samples/seed-failover", "--format", "markdown", "--short"], file: "seed-failover/ticket.md"),
       Case(arguments: ["timeline", "--full", "samples/seed-failover"], file: "seed-failover/timeline-full.txt"),
       Case(arguments: ["events", "samples/seed-failover"], file: "seed-failover/events.txt"),
