@@ -94,7 +94,7 @@ extension Ticket {
     let incident = summary.incident
     if isTitled { add(Markup.heading(Markup.prose(summary.title, limit: 400), level: 2)) }
     let levels = "Severity: \(incident.severity.rawValue). Status: \(incident.status.rawValue)."
-    let labels = summary.store.label(incident.labels).capitalised
+    let labels = summary.store.label(incident.labels.capitalised)
     add("\(Markup.strong(levels)) \(Markup.prose(labels)) \(Markup.code(incident.id, limit: 200))")
     if let (rows, markup) = Self.written(.table(summary.timeline.table)) {
       add(rows, name: "Timeline", .answers, as: markup)
