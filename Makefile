@@ -15,7 +15,7 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py) Examples/f
 PYTHON = lab Sources/Remote/Probing/Inside/Scripts Tests/Integration Tests/WAL packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos heal alarms drivers bench bench-live endure stages forms services floods instructions lint format golden snapshot pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos parts heal alarms drivers bench bench-live endure stages forms services floods instructions lint format golden snapshot pictures clean
 
 help:
 	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
@@ -145,6 +145,12 @@ lab: build       ## run the cluster in network namespaces and print its log as c
 chaos: build     ## play random faults on random stacks, four side by side, and compare with the observer (root; SEEDS='1 2 3 4', ONE_FAULT=1, EVERYDAY=1)
 	@scripts/setup chaos
 	lab/lab chaos -o .build/chaos $(if $(ONE_FAULT),--one-fault) $(if $(EVERYDAY),--everyday) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 4))
+
+parts: build-tests ## count how often a part of the logs contradicts the whole, in the recordings of make chaos (RUNS=FOLDER)
+	rm -rf .build/parts && mkdir .build/parts
+	lab/lab pack $(or $(RUNS),.build/chaos)/*/ -o .build/parts > /dev/null
+	FAILSCOPE_RECORDINGS=.build/parts "$(DEBUG_FOLDER)"/*.xctest --testing-library swift-testing --filter 'PartAndWholeTests/parts' \
+	  2> .build/parts.log | grep '^parts ' | sort | uniq -c
 
 heal: build      ## break stacks on a Docker engine, do what the screens say, and fail on harm (root; SEEDS='1 2 3', JOBS=6, ROUNDS=3, FAULTS=kill:proxy, CONTAINERS=1, HOSTS=1, CONSUL=1, STOPS=all)
 	@scripts/setup $(if $(HOSTS),hosts)

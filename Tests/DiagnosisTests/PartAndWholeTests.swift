@@ -15,7 +15,10 @@ struct PartAndWholeTests {
     ("20375.tar.xz", .withoutServices, "Beside a quiet DCS alone, a proxy's lines without a time are dated too early"),
   ]
 
-  @Test(arguments: SavedLog.recordings + SavedLog.packedRecordings)
+  /// `make parts` names a folder of new recordings, and counts the lines that are printed for them.
+  private static let newRecordings = ProcessInfo.processInfo.environment["FAILSCOPE_RECORDINGS"].map(SavedLog.folders)
+
+  @Test(arguments: newRecordings ?? SavedLog.recordings + SavedLog.packedRecordings)
   func parts(of recording: String) throws {
     let saved = try SavedLog(recording: recording)
     let whole = try saved.result().report
@@ -25,9 +28,11 @@ struct PartAndWholeTests {
       guard let text = part.text(of: log, whole: whole, using: &dice) else { continue }
       let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
       let report = try SavedLog(testDescription: recording, files: ["part.log": lines]).result().report
+      let contradictions = report.contradictions(to: whole)
+      if Self.newRecordings != nil { print(contradictions.isEmpty ? "parts agree" : "parts contradict the whole") }
       let miss = Self.knownMisses.first { recording.hasSuffix($0.recording) && $0.part == part }
       withKnownIssue(Comment(rawValue: miss?.reason ?? ""), isIntermittent: true) {
-        #expect(report.contradictions(to: whole) == [], "\(part) of \(recording)")
+        #expect(contradictions == [], "\(part) of \(recording)")
       } when: {
         miss != nil
       }

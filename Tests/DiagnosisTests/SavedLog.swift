@@ -15,7 +15,7 @@ struct SavedLog: Sendable, CustomTestStringConvertible {
 
   static let packedRecordings: [String] = folders(in: "Tests/Chaos/varied").filter { $0.hasSuffix(".tar.xz") }
 
-  private static func folders(in parent: String) -> [String] {
+  static func folders(in parent: String) -> [String] {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: Repository.root.path + "/" + parent)) ?? []
     return names.sorted().filter { !$0.hasSuffix(".md") && $0 != "varied" }.map { "\(parent)/\($0)" }
   }
@@ -67,7 +67,7 @@ extension SavedLog {
 
   /// All logs of a recording, also those that the members and the client wrote into files.
   init(recording: String) throws {
-    guard Self.packedRecordings.contains(recording) else {
+    guard recording.hasSuffix(".tar.xz") else {
       try self.init(folder: recording)
       return
     }
