@@ -9,7 +9,7 @@ package struct TroubleContext: Sendable, ReadsConditions {
   func isExpected(_ line: Occurrence, isEntranceClosed: Bool) -> Bool {
     tracks.isOfNewData(line) || tracks.isOvercome(line) || tracks.proxies.isForeign(line) || line.isOfOtherService
       || isOfStartup(line) && !(isEntranceClosed && line.role == .pooler)
-      || isEndOfJob(line) || isOutdated(line) || isPartOfProcedure(line)
+      || isEndOfJob(line) || isOfEndedRecovery(line) || isPartOfProcedure(line)
   }
 
   /// Whether a shutdown or a rejoin accounts for a line that would tell of a crash by itself.
@@ -49,13 +49,14 @@ package struct TroubleContext: Sendable, ReadsConditions {
   }
 
   private func firstServerUp(after line: Occurrence) -> Occurrence? {
-    log.occurrences.of(.proxyServerUp).after(index: line.index).first {
-      $0[.backend] == line.emptiedBackend && $0.source == line.source
-    }
+    let transitions: [ProxyTransition] = tracks.proxies.transitions
+    return transitions[transitions.partitioningIndex { $0.by.index > line.index }...].first {
+      $0.isUp && $0.backend == line.emptiedBackend && $0.by.source == line.source
+    }?.by
   }
 
   /// Whether the line tells of a recovery that the server has left for good.
-  private func isOutdated(_ line: Occurrence) -> Bool {
+  private func isOfEndedRecovery(_ line: Occurrence) -> Bool {
     [.recoveryStarted, .recoveryProgress, .serverReadyReadOnly].contains(line.kind)
       && line.member.flatMap { tracks.servers[$0]?.finalState } == .primary
   }
