@@ -60,7 +60,9 @@ extension Silences {
       return hidesIncident(tracks.coverage.lateStart(of: source)) ? .beginning : nil
     }
     guard source == tracks.agents[member]?.signs.last?.source ?? log.directory.source(of: member) else { return nil }
-    if tracks.coverage.routine.isSearchResult { return .routine }
+    // No filter has removed the heartbeats of a Patroni that logs into a file.
+    let filtered: MissingPart? = tracks.coverage.inFiles.agents.contains(member) ? nil : .routine
+    if tracks.coverage.routine.isSearchResult { return filtered }
     let start = lateStart(of: member)
     let check = start.flatMap { tracks.proxies.transitions.last(upTo: $0 - tracks.timing.lateRound) }
     let hidesProxyChange = check.map { tracks.startup?.contains($0.at) != true } == true
@@ -73,7 +75,7 @@ extension Silences {
     let hasPause =
       !tracks.coverage.silences(of: source).isEmpty || silence(of: member) != nil
       || tracks.agents[member]?.heartbeats.isEmpty == false
-    return tracks.coverage.routine.withoutRounds.contains(member) && hasPause ? .routine : nil
+    return tracks.coverage.routine.withoutRounds.contains(member) && hasPause ? filtered : nil
   }
 
   /// Whether there are so few events that the reader may be asking about any of them.

@@ -25,6 +25,12 @@ extension WaitList {
           OpenWait(facts: facts).refusal ?? "No other member took over."
         }
       }
+      let middle: Instant = facts.start + found.seconds(since: facts.start) / 2
+      if facts.tracks.agents[member]?.silence(reaching: middle) != nil {
+        return Wait(.notice, after: [.fault], until: found, "PostgreSQL on \(member) to be started again") {
+          "\(facts.tracks.agentName) logged nothing for longer than a loop, so it was probably stopped, too, or hung."
+        }
+      }
       return Wait(.notice, after: [.fault], until: found, "\(facts.tracks.agentName) on \(member) to notice") {
         "\(facts.tracks.agentName) checks PostgreSQL once per loop."
       }.bounded(.haLoop, by: [advice(.loopWait)])
