@@ -15,7 +15,7 @@ public struct Chronology: Sendable {
   public var remarks: [String] = []
 
   /// One sentence each.
-  public var warnings: [String] { clockWarnings.map(\.text) + remarks }
+  public var warnings: [String] { remarks + clockWarnings.map(\.text) }
 
   /// Nil for an empty log.
   public var firstAt: Instant? { sightings.compactMap { $0.first }.min() }
