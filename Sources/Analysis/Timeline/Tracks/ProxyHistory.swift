@@ -265,7 +265,7 @@ public struct ProxyHistory: Sendable {
       for line in occurrences.of(kind) { firstLines[line.source] = min(firstLines[line.source] ?? line.at, line.at) }
     }
     let returns = occurrences.of(.proxyServerUp, .proxyAddressChanged)
-    let ups = Dictionary(grouping: returns.filter { $0.kind == .proxyServerUp || $0.reason == .dns }) { $0[.backend] }
+    let ups = Dictionary(grouping: returns.filter(\.bringsServerBack)) { $0[.backend] }
     var seen: Set<[String?]> = []
     return losses.reversed().first { loss in
       guard seen.insert(["\(loss.source.index)", loss[.backend]]).inserted else { return false }
@@ -303,6 +303,9 @@ extension Occurrence {
 
   /// Whether data had begun to flow in a session, as the second letter of its termination state shows.
   var isServed: Bool { ["-", "D", "L"].contains(self[.termination]?.last) }
+
+  /// `Server pg/pg1 is UP`, or `Server pg/pg1 ('pg1') is UP/READY (resolves again)`.
+  var bringsServerBack: Bool { kind == .proxyServerUp || kind == .proxyAddressChanged && reason == .dns }
 
   /// Whether a proxy takes a server back before it has checked it, as after maintenance or when its name resolves again.
   var isUpWithoutCheck: Bool { kind != .proxyServerDown && (reason == .maintenance || reason == .dns) }

@@ -49,10 +49,13 @@ package struct TroubleContext: Sendable, ReadsConditions {
   }
 
   private func firstServerUp(after line: Occurrence) -> Occurrence? {
-    let transitions: [ProxyTransition] = tracks.proxies.transitions
-    return transitions[transitions.partitioningIndex { $0.by.index > line.index }...].first {
-      $0.isUp && $0.backend == line.emptiedBackend && $0.by.source == line.source
-    }?.by
+    // Each kind is searched by itself, as merging them for every line would slow a flapping proxy's log.
+    let firsts: [Occurrence] = [EventKind.proxyServerUp, .proxyAddressChanged].compactMap { kind in
+      log.occurrences.of(kind).after(index: line.index).first {
+        $0.bringsServerBack && $0[.backend] == line.emptiedBackend && $0.source == line.source
+      }
+    }
+    return firsts.min { $0.index < $1.index }
   }
 
   /// Whether the line tells of a recovery that the server has left for good.
