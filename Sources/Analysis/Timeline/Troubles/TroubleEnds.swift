@@ -124,8 +124,16 @@ struct TroubleEnds: ReadsSilences {
     case .dcs where episode.component.role == .dcs: return lastOwn([.dcsReady, .dcsLeaderElected])
     case .dcs: return lastOwn([.agentHeartbeat, .leaderAcquired, .leaderRenewed])
     case .route:
-      return lastOwn([.proxyServerUp, .proxyConnected, .proxySessionEnded, .proxyStarting, .clientWriteSucceeded]) {
-        $0.kind != .proxySessionEnded || $0.reason == nil
+      let kinds: [EventKind] = [
+        .proxyServerUp, .proxyAddressChanged, .proxyConnected, .proxySessionEnded, .proxyStarting,
+        .clientWriteSucceeded,
+      ]
+      return lastOwn(kinds) { line in
+        switch line.kind {
+        case .proxyAddressChanged: line.bringsServerBack
+        case .proxySessionEnded: line.reason == nil
+        default: true
+        }
       }
     case .pooler: return lastOwn([.poolerStarting, .poolerServerConnected, .poolerResumed, .clientWriteSucceeded])
     case .data: return lastOwn([.cloneSucceeded, .cloneDataRemoved, .bootstrapSucceeded, .dcsReady])
