@@ -189,9 +189,11 @@ struct LogFindings: ReadsObservations {
       !isInsideIncident(span.window) && (span.window.seconds ?? .infinity) > Slack.burst
     }
     let lost = store.memberLosses.first { !isInsideIncident(Window(from: $0.at, to: $0.at + StoreTime.lossNoticed)) }
-    func keepsQuorum(_ loss: Occurrence) -> Bool {
-      store.storeSources.count > 1
-        && !store.withoutQuorum.contains { $0.window.widened(bySeconds: StoreTime.aftermath).contains(loss.at) }
+    func keepsQuorum(_ losses: [Occurrence]) -> Bool {
+      // Members that stop together leave nobody to log that the quorum is lost.
+      let isMinority: Bool = losses.count * 2 < max(3, store.storeSources.count)
+      return store.storeSources.count > 1 && isMinority
+        && !store.withoutQuorum.contains { $0.window.widened(bySeconds: StoreTime.aftermath).contains(losses[0].at) }
     }
     let slow = tracks.episode(.storeDelay)?.outside(outages)?.atLeast(5)
     let cut = store.unreachable.filter { !isInsideIncident($0.window) }
@@ -202,9 +204,10 @@ struct LogFindings: ReadsObservations {
         }.ended(if: span.window.to != nil)
       },
       lost.map { loss in
-        let lines = [tracks.storeFailure(at: loss), loss].distinct
+        let losses: [Occurrence] = [loss] + store.losses(joining: loss)
+        let lines = ([tracks.storeFailure(at: loss)].compactMap(\.self) + losses.prefix(3)).distinct
         return observations.finding(.dcsMemberLost, .warning, by: lines) {
-          store.lossText([loss]) + (keepsQuorum(loss) ? "; the DCS kept its quorum." : ".")
+          store.lossText(losses) + (keepsQuorum(losses) ? "; the DCS kept its quorum." : ".")
             + (tracks.lastWords(at: loss).map { " " + $0 } ?? "")
         }
       },

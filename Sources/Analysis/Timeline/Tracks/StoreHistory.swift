@@ -105,6 +105,17 @@ public struct StoreHistory: Sendable {
     return memberLosses.filter { wide.contains($0.at) }
   }
 
+  /// The other members that were lost within a minute after this one, and before its return.
+  package func losses(joining loss: Occurrence) -> [Occurrence] {
+    guard let place = absences.firstIndex(where: { $0.by == loss }) else { return [] }
+    let first: LostStoreMember = absences[place]
+    let others: [LostStoreMember] = absences[(place + 1)...].filter { other in
+      other.name != first.name && other.by.at <= loss.at + StoreTime.aftermath
+        && other.by.index < first.back?.index ?? .max
+    }
+    return others.uniqued(on: \.name).map(\.by)
+  }
+
   /// The ends of a container, its unit and its process count as one loss.
   private static func losses(_ occurrences: Occurrences, storeSources: Set<SourceID>, sources: [Source]) -> [Occurrence]
   {
