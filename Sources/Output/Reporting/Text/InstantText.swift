@@ -9,8 +9,12 @@ public var zoneName: String { DisplayZone.current.name }
 /// The time of day: `21:57:23.629`, or `21:57:23 ±0.5 s` if it is uncertain.
 public func clockText(_ instant: Instant, uncertainty: Double = 0) -> String {
   guard uncertainty >= coarseUncertainty else { return instant.timeOfDay }
-  let margin = uncertainty < 60 ? "\(shortNumber(uncertainty)) s" : durationText(uncertainty)
-  return "\(coarseClockText(instant)) ±\(margin)"
+  return "\(coarseClockText(instant)) \(marginText(uncertainty))"
+}
+
+/// An uncertainty in seconds with its unit: `±0.5 s`.
+func marginText(_ uncertainty: Double) -> String {
+  "±" + (uncertainty < 60 ? "\(shortNumber(uncertainty)) s" : durationText(uncertainty))
 }
 
 /// The time of day in whole seconds, such as `21:57:23`.

@@ -18,6 +18,7 @@ struct ShortTimeline {
   init(_ entries: [TimelineEntry], store: StoreName) {
     self.store = store
     rows = KeyRows(among: entries).rows
+    weighTimes(by: entries)
     start = rows.lazy.compactMap(\.time).first
   }
 
@@ -28,6 +29,7 @@ struct ShortTimeline {
     bindLines(of: incident)
     rows += finder.edges(besides: rows)
     rows += KeyRows(of: incident, in: report, besides: rows).rows
+    weighTimes(by: incident.timeline)
     sort()
     for index in rows.indices { rows[index].text = store.sentence(rows[index].text) }
     let times: [Instant] = rows.compactMap(\.time)
@@ -44,7 +46,7 @@ struct ShortTimeline {
   var cells: [[String]] {
     rows.map { row in
       let elapsed: String? = row.time.flatMap { at in start.map { Self.elapsed(at.seconds(since: $0)) } }
-      let words: String = row.words + (row.isEarliest ? ", now or soon after" : "")
+      let words: String = row.words + row.doubtText
       return [row.time.map(coarseClockText) ?? "no time", elapsed ?? "", row.writer, words, row.phaseText(store)]
     }
   }
@@ -96,8 +98,22 @@ struct ShortTimeline {
     }
   }
 
+  /// Makes each row's time no more certain than that of the lines from which it has it.
+  private mutating func weighTimes(by events: [TimelineEntry]) {
+    let eventsByTime: [Instant: [TimelineEntry]] = Dictionary(grouping: events, by: \.at)
+    for (index, row) in rows.enumerated() {
+      let own: [TimelineEntry] = row.entries.filter { $0.at == row.at }
+      guard let lines = own.isEmpty ? eventsByTime[row.at] : own else { continue }
+      if let least = lines.filter(\.hasTime).map(\.uncertainty).min() {
+        rows[index].uncertainty = least
+      } else if row.entries.isEmpty {
+        rows[index].hasTime = false
+      }
+    }
+  }
+
   private mutating func sort() {
-    rows.sort { ($0.at, $0.place) < ($1.at, $1.place) }
+    rows.sort { ($0.at, $0.place, $0.followsItsLine ? 1 : 0) < ($1.at, $1.place, $1.followsItsLine ? 1 : 0) }
     // A client that prints whole seconds seems to write before the promotion that let it.
     for index in rows.indices.dropLast() where rows[index].isEnd {
       let next: TimelineRow = rows[index + 1]

@@ -38,6 +38,8 @@ struct TimelineRow {
   var isOfSplit: Bool = false
   /// Whether its time is only the last sign of work before it.
   var isEarliest: Bool = false
+  /// By how many seconds its time may be off, because its line has none and lies between distant ones.
+  var uncertainty: Double = 0
   /// Orders the rows of one instant, such as pasted lines: the position of its line in the incident's events.
   var place: Int = -1
   var statement: Statement?
@@ -51,6 +53,19 @@ struct TimelineRow {
 
   /// Whether it ends something, and so follows all other rows of its instant.
   var isEnd: Bool { place == .max }
+
+  /// Whether it is a conclusion that follows the line at its place, from which it was drawn.
+  var followsItsLine: Bool { entries.isEmpty && !isEnd }
+
+  /// What qualifies its time, to be put after its words; empty if the time is good enough for a list in whole seconds.
+  var doubtText: String {
+    if isEarliest { return ", now or soon after" }
+    guard time != nil, uncertainty >= Self.leastShownUncertainty else { return "" }
+    return " (time \(marginText(uncertainty)))"
+  }
+
+  /// Smaller margins are left to the list of all events, in seconds.
+  private static let leastShownUncertainty: Double = 5
 
   /// Empty for a conclusion.
   var writer: String { entries.first?.writer ?? "" }
