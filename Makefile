@@ -105,9 +105,9 @@ dist: build build-tests ## write a tarball, a .deb and an .rpm into dist/, and t
 	rm -rf .build/packed && mkdir .build/packed && tar -xzf dist/*.tar.gz --strip-components=1 -C .build/packed
 	FAILSCOPE_BINARY="$(CURDIR)/$(PACKED)" $(TEST_PATH) scripts/run-tests all "$(DEBUG_FOLDER)"/*.xctest CommandLineTests ProbingTests MonitorTests PostgresTests LogStoresTests
 	scripts/check-memory $(PACKED)
-	scripts/count-instructions $(PACKED)
 	if [ "$$(id -u)" = 0 ]; then scripts/check-packages dist samples/seed-failover/compose.log; \
 	  else echo "The .deb was not installed for a trial, which needs root."; fi
+	scripts/count-instructions $(PACKED)
 
 check-images: dist ## build every Dockerfile from a fresh clone, and run the images
 	scripts/check-images dist
