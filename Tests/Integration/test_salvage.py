@@ -18,7 +18,9 @@ class Salvage(Case):
         self.create("publisher", 5440)
         self.create("old", 5441)
         self.sql("publisher", "CREATE PUBLICATION orders FOR TABLE orders", "INSERT INTO orders VALUES (1), (2)")
-        self.sql("old", "CREATE SUBSCRIPTION orders CONNECTION 'host=127.0.0.1 port=5440' PUBLICATION orders")
+        # A subscription commits asynchronously by default, so the kill before the copy could lose its rows.
+        self.sql("old", "CREATE SUBSCRIPTION orders CONNECTION 'host=127.0.0.1 port=5440' PUBLICATION orders "
+                        "WITH (synchronous_commit = on)")
         self.until(lambda: self.sql("old", "SELECT srsubstate FROM pg_subscription_rel") == "r", seconds=30)
 
     def run_as_owner(self, script):
