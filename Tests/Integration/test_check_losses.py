@@ -35,13 +35,18 @@ class Failover(ClusterCase):
         end = self.cluster.sql(1, "SELECT pg_current_wal_flush_lsn()")
         self.cluster.until(lambda: self.cluster.sql(2, f"SELECT pg_last_wal_replay_lsn() >= '{end}'") == "t", seconds=30)
 
+    def await_promotion(self):
+        self.cluster.await_role(2, "primary")
+        # Patroni reports the role as soon as it holds the lock, while PostgreSQL may still be in recovery.
+        self.cluster.until(lambda: self.cluster.sql(2, "SELECT pg_is_in_recovery()") == "f", seconds=60)
+
     def kill_patroni(self):
         self.cluster.halt(1, f"patroni@{VERSION}-shop", "KILL")
 
     def crash(self):
         self.kill_patroni()
         self.cluster.on(1, f"kill -STOP {POSTMASTER}; kill -KILL $(pgrep -P {POSTMASTER}) {POSTMASTER}")
-        self.cluster.await_role(2, "primary")
+        self.await_promotion()
 
     def assert_doubt(self, reason, status=2):
         screen = self.check(status=status)
@@ -93,7 +98,7 @@ class SmartShutdown(Failover):
         self.await_replay()
         self.kill_patroni()
         self.cluster.on(1, f"kill -TERM {POSTMASTER}")
-        self.cluster.await_role(2, "primary")
+        self.await_promotion()
         self.assert_doubt("db1 still runs as a primary", status=3)
 
         self.commit(session)
@@ -112,6 +117,6 @@ class CleanShutdown(Failover):
         self.turn_off_synchronous_commit()
         self.commit(self.session())
         self.cluster.stop_patroni(1)
-        self.cluster.await_role(2, "primary")
+        self.await_promotion()
         self.assertEqual(self.cluster.sql(2, "SELECT count(*) FROM orders"), "1")
         self.assertIn(NO_LOSS, self.check(status=2))
