@@ -10,6 +10,9 @@ let settings: [SwiftSetting] = [
   .enableUpcomingFeature("MemberImportVisibility"),
 ]
 
+/// For modules that do not run for each line or event, so that the program stays within its size limit.
+let compactSettings: [SwiftSetting] = settings + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
+
 let subprocess: [Target.Dependency] = [
   .product(name: "Subprocess", package: "swift-subprocess"), .product(name: "SystemPackage", package: "swift-system"),
 ]
@@ -24,12 +27,17 @@ let algorithms: [Target.Dependency] = [
 ]
 
 /// `path` is below `Sources`, and ends in the module's name.
-func module(_ path: String, on dependencies: [Target.Dependency] = [], embedsFiles: Bool = false) -> Target {
+func module(
+  _ path: String,
+  on dependencies: [Target.Dependency] = [],
+  embedsFiles: Bool = false,
+  isCompact: Bool = false
+) -> Target {
   .target(
     name: String(path.split(separator: "/").last ?? ""),
     dependencies: dependencies,
     path: "Sources/\(path)",
-    swiftSettings: settings,
+    swiftSettings: isCompact ? compactSettings : settings,
     plugins: embedsFiles ? ["EmbedFilesPlugin"] : []
   )
 }
@@ -106,7 +114,7 @@ let package = Package(
       on: ["Vocabulary", "JSON", "LineLoop"] + algorithms
     ),
     module("Input/Reading", on: ["Platform", "Model", "Parsers", "CZlib", "CZstd"]),
-    module("Input/Configuration", on: ["Model", "Parsers", "Secrets"]),
+    module("Input/Configuration", on: ["Model", "Parsers", "Secrets"], isCompact: true),
     .target(
       name: "BundledParsers",
       path: "Sources/Input/BundledParsers",
@@ -119,8 +127,8 @@ let package = Package(
     module("Analysis/State", on: ["Model"]),
     module("Analysis/Timeline", on: ["Clocks", "Secrets", "State"]),
     module("Analysis/Diagnosis", on: ["Timeline"]),
-    module("Analysis/ClusterFacts", on: ["State"]),
-    module("Analysis/Remediation", on: ["Diagnosis", "ClusterFacts"]),
+    module("Analysis/ClusterFacts", on: ["State"], isCompact: true),
+    module("Analysis/Remediation", on: ["Diagnosis", "ClusterFacts"], isCompact: true),
     module("Analysis/Analyzer", on: ["Reading", "BundledParsers", "Configuration", "Remediation"]),
 
     // MARK: Remote: logs and answers from other machines
@@ -128,14 +136,14 @@ let package = Package(
     module("Remote/DockerAccess", on: ["Configuration", "HostAccess"]),
     module("Remote/LogStores", on: ["Hashing", "Analyzer", "WebClient"]),
     module("Remote/Postgres", on: ["Platform"]),
-    module("Remote/Probing", on: ["ClusterFacts", "DockerAccess", "Postgres"], embedsFiles: true),
+    module("Remote/Probing", on: ["ClusterFacts", "DockerAccess", "Postgres"], embedsFiles: true, isCompact: true),
 
     // MARK: Output: for people, scripts and agents
     module("Output/Reporting", on: ["Hashing", "Configuration", "Remediation"], embedsFiles: true),
     module("Output/Live", on: ["Analyzer", "Reporting", "HostAccess"] + nio),
-    module("Output/Monitor", on: ["Reporting", "Postgres"]),
+    module("Output/Monitor", on: ["Reporting", "Postgres"], isCompact: true),
     module("Output/Bundles", on: ["FailscopeKit"]),
-    module("Output/MCP", on: ["FailscopeKit"]),
+    module("Output/MCP", on: ["FailscopeKit"], isCompact: true),
 
     // MARK: Products and tools
     module("FailscopeKit", on: ["Analyzer", "Reporting"]),
@@ -152,7 +160,7 @@ let package = Package(
         "Bundles", "Live", "LogStores", "MCP", "Monitor", "Probing",
         .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
-      swiftSettings: settings
+      swiftSettings: compactSettings
     ),
     .executableTarget(
       name: "ParserCompiler",
