@@ -20,6 +20,8 @@ STORE_PORTS = {"etcd3": 2379, "etcd": 2379, "consul": 8500, "zookeeper": 2181}
 # pg_control begins with the system identifier, two versions and the state.
 CONTROL_HEAD, IN_PRODUCTION = struct.Struct("=QIII"), 6
 RECOVERY_FILES = ("standby.signal", "recovery.signal", "recovery.conf")
+# The titles of the processes that outlast the sessions and the WAL writer in a shutdown, after an optional cluster_name.
+LAST_PROCESSES = r"postgres: (?:.*?: )?(checkpointer|walsender|archiver|logger|stats collector|io worker)\b"
 
 
 class Round(Probe):
@@ -183,7 +185,7 @@ class Round(Probe):
         return None
 
     def may_commit(self, status: str) -> Optional[bool]:
-        """By its files, for a server that refuses new sessions. In a smart shutdown, the old ones go on committing."""
+        """For a server that refuses new sessions. In a smart shutdown, the old ones go on committing."""
         # Until recovery begins, pg_control still has the state of the last run.
         if status == "starting":
             return not any(os.path.exists(f"{self.data}/{name}") for name in RECOVERY_FILES)
@@ -192,8 +194,15 @@ class Round(Probe):
                 *_, state = CONTROL_HEAD.unpack(file.read(CONTROL_HEAD.size))
         except (OSError, struct.error):
             return None
-        # A primary leaves this state with its shutdown checkpoint, after the last session has ended.
-        return state == IN_PRODUCTION
+        # A primary leaves this state with its shutdown checkpoint, which waits for the WAL senders after the last session.
+        return state == IN_PRODUCTION and not self.have_sessions_ended()
+
+    def have_sessions_ended(self) -> bool:
+        """False, too, if the server's processes cannot be seen."""
+        parent = f"\nPPid:\t{self.postmaster}\n"
+        children = [pid for pid in os.listdir("/proc") if pid.isdigit() and parent in contents(f"/proc/{pid}/status")]
+        titles = [contents(f"/proc/{pid}/cmdline") for pid in children]
+        return bool(titles) and all(re.match(LAST_PROCESSES, title) for title in titles)
 
     def ask_sender(self, receiver: Json) -> None:
         """A receiver goes on saying "streaming" until wal_receiver_timeout, although no packet arrives."""
