@@ -10,6 +10,11 @@ sys.path.append(str(SCRIPTS))
 
 
 class Shutdowns(Failover):
+    def setUp(self):
+        super().setUp()
+        # The shutdown ends by itself after each test, and pg_ctl would fail if it met that end.
+        self.addCleanup(lambda: self.old.process.wait(timeout=60))
+
     def may_commit(self):
         from member import Round
         return Round({"patience": 30, "patroni": 0, "file": None, "servers": [self.old.process.pid]}).may_commit("stopping")
