@@ -1,6 +1,7 @@
 """Compares what failscope says about a recording of `lab/lab chaos` with what the observer saw.
 
 If the log has lost lines, retention.py adds `members_from`, `client_from` and `erased_outages` to the observations.
+Those of a site have `writer_gaps`, a list of gaps for each route and each further writer, and `lost_proxies`.
 """
 from collections.abc import Iterator
 from datetime import datetime
@@ -33,6 +34,11 @@ def states(changes: list, start: float, end: float) -> set[str]:
 
 def overlap(spans: list, start: float, end: float) -> float:
     return sum(max(0.0, min(end, last) - max(start, first)) for first, last in spans)
+
+
+def all_gaps(observed: dict) -> list[list]:
+    """The times without writes, as each of the writers had them."""
+    return [observed["outages"], observed.get("client_gaps", []), *observed.get("writer_gaps", [])]
 
 
 def judged_seconds(timeline: dict, observed: dict) -> Iterator[bool]:
@@ -84,7 +90,7 @@ def false_impact(incident: dict, observed: dict) -> Iterator[str]:
     if outage := impact["write_outage"]:
         last = epoch(outage["to"]) if outage["to"] else observed["to"]
         # The monitor and the observer's probe have pools of their own, which reconnect at different times.
-        real = max(overlap(gaps, epoch(outage["from"]) - SLACK, last + SLACK) for gaps in (observed["outages"], observed.get("client_gaps", [])))
+        real = max(overlap(gaps, epoch(outage["from"]) - SLACK, last + SLACK) for gaps in all_gaps(observed))
         if outage["observed_by"] != "client" and (outage["min_s"] or 0) > real + 2 * SLACK:
             yield f"at least {outage['min_s']:.0f} s without writes, but it were {real:.0f} s"
 
@@ -220,8 +226,8 @@ def wrong_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[Mist
     """A window may follow the observer's probe or the client's rows, because each reconnects at its own time."""
     last_end = 0.0
     for window in sorted(windows(report["incidents"]), key=lambda window: window["from"]):
-        probe, client = ([gap for gap in observed[key] if touches(window, gap, observed)] for key in ("outages", "client_gaps"))
-        readings = [gaps for gaps in (probe, client) if gaps] + [[gap] for gap in probe + client]
+        probe, client, *others = touched = [[gap for gap in gaps if touches(window, gap, observed)] for gaps in all_gaps(observed)]
+        readings = [gaps for gaps in touched if gaps] + [[gap] for gaps in touched for gap in gaps]
         first, last = ends(window, observed)
         # While a proxy has two servers, single attempts fail after an outage; the observer records no gap so short.
         readings += [[]] if first - last_end < TOLERANCE else []
@@ -230,6 +236,8 @@ def wrong_outages(report: dict, observed: dict, is_timed: bool) -> Iterator[Mist
         readings += [[[min(max(start, first), end), end]] for start, end in observed.get("erased_outages", [])
                      if touches(window, [start, end], observed)]
         has_client = min([first, *(start for start, _ in probe)]) >= observed.get("client_from", 0)
+        # A client cannot time the outage of another route.
+        has_client &= bool(client) or not any(others)
         if not any(fits(window, gaps, observed, is_timed and has_client) for gaps in readings or [[]]):
             yield falsehood(f"told {after_fault([ends(window, observed)], observed)} ({window['min_s']} to {window['max_s']} s"
                             f"{'' if window['to'] else ', not over'}); the observer had {after_fault(probe, observed)}, "
@@ -257,6 +265,8 @@ def true_verdicts(observed: dict, at: float) -> set[str]:
     if any(first < at <= last for first, last in observed["outages"]):
         return {"outage"}
     if sum(states(changes, at, at) == {"streaming"} for changes in observed["receivers"].values()) < len(observed["servers"]) - 1:
+        return {"degraded"}
+    if any(first < at <= last for first, last, _ in observed.get("lost_proxies", [])):
         return {"degraded"}
     # One of three etcd members, or a cut that no server has noticed, may count as a weakness or not.
     return {"healthy", "recovered"} | ({"degraded"} if observed["unmended"] else set())

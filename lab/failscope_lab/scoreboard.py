@@ -54,28 +54,31 @@ def write_known(tallies: dict[Path, Tally]) -> None:
         path.write_text("\n".join(rows) + "\n")
 
 
-def score(failscope: str, recording: Path, all_orders: bool) -> Tally:
+def score(failscope: str, recording: Path, all_orders: bool, only_final: bool) -> Tally:
     """Also prints the recording's mistakes."""
     folder = archives.unpack(recording, UNPACKED) if is_packed(recording) else recording
     observed = json.loads((folder / "observed.json").read_text())
     print(f"{recording.name}: {'; '.join(name for _, name in observed.get('operations') or observed['steps'])}")
     if "summary" in observed:
         print(f"  {observed['summary']}")
-    tally = Tally(history.faults(observed))
+    tally = Tally(history.faults(observed), is_site="site" in observed)
     for label, view, seen in scoring.cases(folder, observed, all_orders and not is_packed(recording)):
+        is_afterwards = label.startswith("whole")
+        if only_final and not is_afterwards:
+            continue
         try:
             mistakes = scoring.judge(failscope, view, seen)
         except (subprocess.SubprocessError, json.JSONDecodeError) as error:
             mistakes = {ANSWER: [grades.falsehood(str(error))]}
         at = observed["steps"][0][0] - 1 if view.kind == "start" else seen["to"]
-        tally.screens.append(Screen(label, at, label.startswith("whole"), view.command(failscope) if view.pipe else "", mistakes))
+        tally.screens.append(Screen(label, at, is_afterwards, view.command(failscope) if view.pipe else "", mistakes))
     print("\n".join(tally.lines()), flush=True)
     return tally
 
 
-def compare(failscope: str, folder: Path, all_orders: bool = False, accepts: bool = False) -> bool:
+def compare(failscope: str, folder: Path, all_orders: bool = False, accepts: bool = False, only_final: bool = False) -> bool:
     """True if there are recordings, and none is worse than known. `accepts` first rewrites the lists of known mistakes."""
-    tallies = {recording: score(failscope, recording, all_orders) for recording in recordings(folder)}
+    tallies = {recording: score(failscope, recording, all_orders, only_final) for recording in recordings(folder)}
     if not tallies:
         print(f"no recording in {folder}")
         return False

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from . import causes, claims, printing, retention, stacks, story
 from .grades import Mistake, Mistakes
+from .sites import checks as site_checks
 
 CUT_WITHOUT_CLIENT = "cut without the client"
 
@@ -132,23 +133,42 @@ def views(folder: Path, observed: dict, all_orders: bool) -> Iterator[View]:
     yield View("members", "part", Logs(b"".join(line for prefix, line in lines if prefix in members), files=files), lost=lost)
 
 
+def shows_cluster(view: View, observed: dict) -> bool:
+    """If the members log into files, a site's stream may hold only neighbours and clients. No report on it could be right."""
+    if "site" not in observed or view.logs.files:
+        return True
+    stack = observed["stack"]
+    own = {stack["prefixes"][service] for service in (*stack["names"], *observed["site"]["proxies"])}
+    return any(prefix in own for prefix, _ in prefixed_lines(view.logs))
+
+
 def cases(folder: Path, observed: dict, all_orders: bool) -> Iterator[tuple[str, View, dict]]:
     """Each view of a recording and of its cuts, between its label and what the observer had seen by then."""
-    yield from ((view.name, view, observed) for view in views(folder, observed, all_orders))
+    yield from ((view.name, view, observed) for view in views(folder, observed, all_orders) if shows_cluster(view, observed))
     for path in sorted(folder.glob("cuts/*/observed.json")):
         seen = json.loads(path.read_text())
         at, step = seen["steps"][-1]
         moment = f"({path.parent.name}, {seen['to'] - at:.0f} s after {step})"
         shown = [(view, seen) for view in screens(path.parent, seen, seen["stack"]["order"], "cut")]
-        if seen["client"]:
+        # A site's outage may lie on the client's route alone, where no other line need show it.
+        if seen["client"] and "site" not in seen:
             # The client's last lines cannot be held against a screen that was not given them.
             shown.append((cut_without_client(path.parent, seen), seen | {"client_tail": []}))
-        yield from ((f"{view.name} {moment}", view, truth) for view, truth in shown if not story.ends_unlogged(seen, view.order, view.has_client))
+        yield from ((f"{view.name} {moment}", view, truth) for view, truth in shown
+                    if shows_cluster(view, seen) and not story.ends_unlogged(seen, view.order, view.has_client))
 
 
 def with_dated_incidents(report: dict) -> dict:
     """An incident without a time cannot be compared with what the observer saw when."""
     return report | {"incidents": [incident for incident in report["incidents"] if incident["started_at"]]}
+
+
+def logged_part(view: View, observed: dict) -> dict:
+    """What the view can show of the observations."""
+    if "site" not in observed:
+        return story.without_unlogged_outages(observed, view.order, view.has_client)
+    logged = story.without_unlogged_outages(observed, view.order, bool(observed["site"]["writers"]))
+    return site_checks.without_unlogged_losses(logged, view.order, view.lost)
 
 
 def judge(failscope: str, view: View, observed: dict) -> Mistakes:
@@ -168,7 +188,7 @@ def judge(failscope: str, view: View, observed: dict) -> Mistakes:
     if view.kind in ("whole", "part"):
         checks["tracks"] = claims.false_tracks(view.logs.ask(failscope, "timeline"), observed)
     if view.kind == "whole":
-        logged = story.without_unlogged_outages(observed, view.order, view.has_client)
+        logged = logged_part(view, observed)
         checks |= {"primaries": claims.wrong_changes(report, observed), "incidents": claims.invented_incidents(report, observed),
                    "outage found": claims.missed_outages(report, logged, view.is_timed),
                    "outage timed" if view.is_timed else "outage bounded": claims.wrong_outages(report, observed, view.is_timed),
@@ -177,6 +197,8 @@ def judge(failscope: str, view: View, observed: dict) -> Mistakes:
         checks |= indirect_checks(report, view, observed)
     if view.kind in ("whole", "indirect") and "options" in stack:
         checks["cause"] = causes.wrong_causes(report, observed)
+    if view.kind in ("whole", "indirect") and "site" in observed:
+        checks |= site_checks.all_checks(report, observed)
     # Older recordings lack what these checks need.
     if view.kind in ("whole", "indirect") and "client_tail" in observed:
         screen = view.logs.run(failscope, "analyze")
@@ -194,7 +216,7 @@ def indirect_checks(report: dict, view: View, observed: dict) -> dict[str, Itera
     if view.is_timed:
         checks |= {"outage found": claims.missed_outages(report, observed, True), "outage timed": claims.wrong_outages(report, observed, True)}
     if report["verdict"]["status"] != "unknown":
-        checks["verdict"] = claims.wrong_verdict(report, observed, story.without_unlogged_outages(observed, view.order, view.has_client))
+        checks["verdict"] = claims.wrong_verdict(report, observed, logged_part(view, observed))
     return checks
 
 

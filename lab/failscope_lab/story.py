@@ -21,6 +21,10 @@ def stops(observed: dict, service: str) -> list[tuple[float, float]]:
             for at, step in observed["steps"] if step in (f"stop {service}", f"kill {service}")]
 
 
+def proxies(observed: dict) -> list[str]:
+    return observed["site"]["proxies"] if "site" in observed else [observed["stack"]["options"]["proxy"]]
+
+
 def without_unlogged_outages(observed: dict, order: str, has_client: bool) -> dict:
     """A killed proxy or pooler logs nothing, nor does a proxy without a log.
 
@@ -29,10 +33,10 @@ def without_unlogged_outages(observed: dict, order: str, has_client: bool) -> di
     if has_client or order.startswith("follow"):
         return observed
     stack = observed["stack"]
-    proxy, pooler = stack["options"]["proxy"], stack["options"]["pooler"]
-    unwatched = [pooler] if pooler and stack["client"] else [proxy, pooler]
+    pooler = stack["options"]["pooler"]
+    unwatched = [pooler] if pooler and stack["client"] else [*proxies(observed), pooler]
     kills = [(first, last) for service in unwatched for first, last in stops(observed, service)
-             if [first, f"kill {service}"] in observed["steps"] or service == proxy and stack["proxy"]["log"] == "none"]
+             if [first, f"kill {service}"] in observed["steps"] or service != pooler and stack["proxy"]["log"] == "none"]
     return observed | {"outages": [part for outage in observed["outages"] if (part := logged_part(outage, kills, observed))]}
 
 
@@ -110,7 +114,7 @@ def lost_by_proxy(observed: dict) -> set[str]:
     stack = observed["stack"]
     if stack["proxy"]["resolves"]:
         return set()
-    starts = [at for at, step in observed["steps"] if step == f"start {stack['options']['proxy']}"]
+    starts = [at for at, step in observed["steps"] for proxy in proxies(observed) if step == f"start {proxy}"]
     return {name for service, name in stack["names"].items()
             if any(first < at < last for first, last in stops(observed, service) for at in starts)}
 

@@ -36,6 +36,7 @@ class Tally:
 
     faults: list[history.Fault]
     screens: list[Screen] = field(default_factory=list)
+    is_site: bool = False
 
     @property
     def sightings(self) -> list[Sighting]:
@@ -64,6 +65,10 @@ class Tally:
     def is_right_afterwards(self) -> bool:
         return not any(seen.screen.is_afterwards for seen in self.sightings)
 
+    @property
+    def is_falsely_clear_afterwards(self) -> bool:
+        return any(seen.screen.is_afterwards and seen.mistake.grade == Grade.FALSE_ALL_CLEAR for seen in self.sightings)
+
     def lines(self) -> Iterator[str]:
         fault = None
         for same in self.distinct:
@@ -86,3 +91,6 @@ def totals(tallies: list[Tally]) -> Iterator[str]:
     worst = [tally.grade for tally in tallies]
     yield (f"{len(tallies)} recording{'' if len(tallies) == 1 else 's'}, {sum(grade < Grade.FALSE for grade in worst)} never false, "
            f"{sum(tally.is_right_afterwards for tally in tallies)} right afterwards, {worst.count(Grade.FALSE_ALL_CLEAR)} with a false all-clear")
+    if sites := [tally for tally in tallies if tally.is_site]:
+        yield (f"final reports of {len(sites)} site{'' if len(sites) == 1 else 's'}: {sum(site.is_right_afterwards for site in sites)} correct, "
+               f"{sum(site.is_falsely_clear_afterwards for site in sites)} with a broken cluster called healthy")
