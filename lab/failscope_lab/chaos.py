@@ -5,10 +5,9 @@ import random
 import shutil
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
-from functools import partial
 from pathlib import Path
 
 from . import everyday, excerpts, printing, processes, retention, stacks, truth, wire
@@ -108,10 +107,7 @@ def plan(seed: int, ttl: int, one_fault: bool, kinds: list[Kind] = FAULTS) -> li
 
 
 def candidates(lab: StackLab, place: str) -> list[str]:
-    options = lab.options
-    services = {"primary": lab.primaries(), "standby": lab.replicas(), "dcs": options.dcs,
-                "entrance": [service for service in (options.proxy, options.pooler) if service]}[place]
-    return [service for service in services if lab.cluster.boxes[service].running]
+    return [service for service in lab.services_at(place) if lab.cluster.boxes[service].running]
 
 
 def agenda(faults: list[Fault]) -> list[tuple[float, int, str]]:
@@ -186,21 +182,31 @@ def play_seed(lab: StackLab, seed: int, programme: Programme) -> Iterator[None]:
     lab.idle(CALM_END)
 
 
-def record_all(seeds: list[int], folder: Path, programme: Programme, jobs: int) -> bool:
+def record_all(record_seed: Callable[[int], bool], seeds: list[int], jobs: int) -> bool:
     """Whether every seed was recorded."""
-    recorded = list(side_by_side(partial(record, folder=folder, programme=programme), dict.fromkeys(seeds), jobs))
+    recorded = list(side_by_side(record_seed, dict.fromkeys(seeds), jobs))
     return all(recorded)
 
 
 def record(seed: int, folder: Path, programme: Programme) -> bool:
+    lab = StackLab(stacks.choose_varied(seed))
+    return record_run(lab, seed, moments(lab, seed, programme), folder)
+
+
+def moments(lab: StackLab, seed: int, programme: Programme) -> Iterator[Moment]:
     has_cuts = seed >= stacks.FIRST_VARIED_SEED or programme.operations is not None
-    stack = stacks.choose_varied(seed)
-    lab = StackLab(stack)
+    # The cuts cannot be made afterwards, because pg_rewind replaces log files and discards rows.
+    yield from (take(lab, seed) for _ in play_seed(lab, seed, programme) if has_cuts)
+    yield take(lab, seed)
+
+
+def record_run(lab: StackLab, seed: int, run: Iterator[Moment], folder: Path) -> bool:
+    """`run` plays the faults once the lab is up. It yields each cut, and then the end."""
+    stack = lab.stack
     try:
         lab.up()
-        # The cuts cannot be made afterwards, because pg_rewind replaces log files and discards rows.
-        cuts = [take(lab, seed) for _ in play_seed(lab, seed, programme) if has_cuts]
-        save(lab, take(lab, seed), cuts, folder / str(seed))
+        *cuts, end = run
+        save(lab, end, cuts, folder / str(seed))
     except (OSError, RuntimeError, wire.ServerError) as error:
         log = folder / f"{seed}-failed.log"
         write(log, printing.compose_log(lab.cluster.journal.snapshot(), stack.prefixes, "follow-timestamps", seed))
@@ -208,7 +214,7 @@ def record(seed: int, folder: Path, programme: Programme) -> bool:
         return False
     finally:
         lab.down()
-    print(f"recorded {seed}: {stack}", file=sys.stderr)
+    print(f"recorded {seed}: {end.observed['summary']}", file=sys.stderr)
     return True
 
 
@@ -279,8 +285,10 @@ def save(lab: StackLab, end: Moment, cuts: list[Moment], folder: Path) -> None:
              if (text := without_observer(line.text, address)) is not None]
     # An earlier recording of the seed has log files of other names.
     shutil.rmtree(folder, ignore_errors=True)
-    save_logs([line for line in lines if line.at < end.observed["steps"][0][0]], lab.stack, seed, folder / "start")
-    write(folder / "haproxy.cfg", stacks.haproxy_configuration(lab.stack))
+    first_fault = end.observed["steps"][0][0]
+    save_logs([line for line in lines if line.at < first_fault], lab.stack, seed, folder / "start",
+              {"removals": [removal for removal in end.observed["removals"] if removal[0] < first_fault]})
+    write(folder / "haproxy.cfg", lab.cluster.proxy_configuration())
     end.observed["excerpts"] = save_excerpts([line for line in lines if line.at <= end.observed["to"]], lab.stack, end.observed, folder)
     places = {folder / f"cuts/{number:02}": cut for number, cut in enumerate(cuts, 1)} | {folder: end}
     for place, moment in places.items():

@@ -5,6 +5,7 @@ import shlex
 import signal
 import subprocess
 import sys
+from functools import partial
 from pathlib import Path
 
 from . import cluster as clusters
@@ -18,6 +19,7 @@ from .heal.stack_site import StackSite
 from .lab import Lab
 from .losses import failover
 from .options import Options
+from .sites import recording as site_recording
 
 
 def main():
@@ -64,10 +66,13 @@ def parser():
     kinds = storm.add_mutually_exclusive_group()
     kinds.add_argument("--one-fault", action="store_true", help="give each run exactly one fault")
     kinds.add_argument("--everyday", action="store_true", help=f"give each run {everyday.COUNT} everyday operations in place of faults")
+    kinds.add_argument("--site", action="store_true",
+                       help="add a second proxy, more clients and other applications to each stack, and break these too")
     kinds.add_argument("--operation", action="append", choices=everyday.NAMES, metavar="VERB:PLACE",
                        help=f"play this everyday operation; repeat it for further ones: {', '.join(everyday.NAMES)}")
     storm.add_argument("--jobs", type=int, default=4, help="how many runs go side by side; default: %(default)s")
     storm.add_argument("--all-orders", action="store_true", help="score the log in every order of Compose, not only in the seed's")
+    storm.add_argument("--final", action="store_true", help="score only the report on each whole log, not those on its cuts and parts")
     storm.add_argument("--scenarios", nargs="*", metavar="SCENARIO",
                        help=f"play these in place of seeds, while `failscope tail` reads along; default: {' '.join(drill.USUAL)}")
     storm.add_argument("--accept", action="store_true", help=f"rewrite {scoreboard.KNOWN}, the known mistakes on packed recordings")
@@ -230,12 +235,15 @@ def run_expect(arguments):
 def run_chaos(arguments: argparse.Namespace) -> int:
     if arguments.jobs < 1:
         sys.exit("lab: --jobs must be at least 1")
+    if arguments.final and arguments.accept:
+        sys.exit("lab: --accept needs all screens, so it excludes --final")
     failscope, is_recorded = programs.failscope(), True
     if arguments.seeds:
         require_root()
-        prepare_stacks(arguments.seeds)
+        prepare_stacks(arguments.seeds, arguments.site)
         programme = chaos.Programme(arguments.one_fault, [] if arguments.everyday else arguments.operation)
-        is_recorded = chaos.record_all(arguments.seeds, arguments.output, programme, arguments.jobs)
+        record = site_recording.record if arguments.site else partial(chaos.record, programme=programme)
+        is_recorded = chaos.record_all(partial(record, folder=arguments.output), arguments.seeds, arguments.jobs)
     if arguments.scenarios is not None:
         require_root()
         names = arguments.scenarios or drill.USUAL
@@ -243,7 +251,7 @@ def run_chaos(arguments: argparse.Namespace) -> int:
         drill.play(names, arguments.output)
     results = [drill.report(arguments.output) == 0] if any(arguments.output.glob("*/live.log")) else []
     if not results or scoreboard.recordings(arguments.output):
-        results.append(scoreboard.compare(failscope, arguments.output, arguments.all_orders, arguments.accept))
+        results.append(scoreboard.compare(failscope, arguments.output, arguments.all_orders, arguments.accept, arguments.final))
     return 0 if all(results) and is_recorded else 1
 
 
@@ -294,8 +302,10 @@ def named_faults(texts: list[str], lacking: list[str]) -> list[list[seeds.Fault]
     return named
 
 
-def prepare_stacks(chosen_seeds: list[int]) -> None:
+def prepare_stacks(chosen_seeds: list[int], are_sites: bool) -> None:
     install_what_is_missing({Options().patroni})
+    for program in (programs.KEEPALIVED, programs.NGINX, programs.REDIS) if are_sites else ():
+        programs.existing(program, "scripts/setup sites")
     for jar in programs.JARS:
         programs.existing(jar, "scripts/setup chaos")
     if any(stacks.choose_varied(seed).dcs == "consul" for seed in chosen_seeds):

@@ -234,6 +234,9 @@ class Cluster:
         if self.state.exists() and not os.path.ismount(self.state):
             shutil.rmtree(self.state, ignore_errors=True)
 
+    def address(self, host: str) -> str:
+        return self.options.address(host)
+
     def socket_folder(self, member):
         return self.state / member / "socket"
 

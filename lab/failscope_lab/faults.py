@@ -129,7 +129,7 @@ def slow(lab, service, stopped, running, seconds):
 def peers(lab, words):
     """The addresses behind words: `dcs` and `members` are groups, all else is a service's name."""
     groups = {"dcs": lab.options.dcs, "etcd": lab.options.dcs, "members": lab.options.members}
-    return [lab.options.address(name) for word in words for name in groups.get(word, [word])]
+    return [lab.cluster.address(name) for word in words for name in groups.get(word, [word])]
 
 
 @fault

@@ -7,6 +7,7 @@ a value changes; writes and reads of the probe client are printed one by one. It
 """
 import base64
 import http.client
+import itertools
 import json
 import os
 import socket
@@ -14,11 +15,13 @@ import sys
 import threading
 import time
 
-from . import wire
+from . import network, wire
 
 PERIOD = 0.1
 # TCP repeats an unanswered SYN ever more rarely, so one long attempt would notice a restarted proxy up to half a minute late.
 CONNECT_TIMEOUT = 1.0
+# The probes of all routes share one table.
+NUMBERS_PER_ROUTE = 10_000_000
 # One line, with a mark by which the recorder knows it where a server quotes it.
 MEMBER_QUERY = " ".join("""SELECT /* observer */ pg_is_in_recovery(),
  CASE WHEN pg_is_in_recovery() THEN (SELECT received_tli FROM pg_stat_wal_receiver)
@@ -182,6 +185,27 @@ class ProxyWatcher(Watcher):
         self.output.change("proxy", "servers", {"servers": servers})
 
 
+class AddressWatcher(Watcher):
+    """Which hosts hold a virtual address: only there can a socket be bound to it."""
+
+    period = 0.25
+
+    def __init__(self, output: Output, address: str, namespaces: dict[str, str]) -> None:
+        super().__init__(output)
+        self.address, self.namespaces = address, namespaces
+
+    def look(self) -> None:
+        self.output.change("address", "holders", {"holders": [host for host, path in self.namespaces.items() if self.is_held(path)]})
+
+    def is_held(self, namespace: str) -> bool:
+        with network.socket_in(namespace) as handle:
+            try:
+                handle.bind((self.address, 0))
+            except OSError:
+                return False
+        return True
+
+
 class ProbeClient(Watcher):
     """Writes or reads where the clients do; a stall is a gap between its lines."""
 
@@ -195,20 +219,42 @@ class ProbeClient(Watcher):
         self.number += 1
         try:
             if self.connection is None:
-                handle = socket.create_connection(self.address, timeout=CONNECT_TIMEOUT)
-                self.connection = wire.Connection(handle, "probe", password=self.password, timeout=60)
+                self.connection = wire.Connection(self.connect(), "probe", password=self.password, timeout=60)
             rows = self.connection.query(self.statement())
         except (OSError, wire.ServerError) as error:
-            self.output.event(self.what, "failed", {"n": self.number, "error": str(error)})
+            self.report("failed", {"error": str(error)})
             if not isinstance(error, wire.ServerError) or error.code[:2] in ("57", "08", "53", "28"):
                 self.connection = None
         else:
-            self.output.event(self.what, "ok", {"n": self.number, "by": rows[0][0]})
+            self.report("ok", {"by": rows[0][0]})
+
+    def connect(self) -> socket.socket:
+        return socket.create_connection(self.address, timeout=CONNECT_TIMEOUT)
+
+    def report(self, outcome: str, detail: dict) -> None:
+        self.output.event(self.what, outcome, {"n": self.number} | detail)
 
     def statement(self):
         if self.what == "write":
             return f"INSERT INTO probe_writes VALUES ({self.number}) RETURNING inet_server_addr()"
         return "SELECT inet_server_addr(), count(*) FROM (SELECT 1 FROM probe_writes LIMIT 1) AS one"
+
+
+class RouteProbe(ProbeClient):
+    """Writes on one of several routes, through any of its hosts."""
+
+    def __init__(self, output: Output, index: int, route: str, addresses: list[list], password: str) -> None:
+        super().__init__(output, "write", None, password)
+        self.route, self.addresses = route, itertools.cycle(addresses)
+        self.number = index * NUMBERS_PER_ROUTE
+
+    def connect(self) -> socket.socket:
+        # A client skips a stopped host at once, since its name is gone. Trying that address first would invent an outage.
+        self.address = tuple(next(self.addresses))
+        return super().connect()
+
+    def report(self, outcome: str, detail: dict) -> None:
+        super().report(outcome, detail | {"route": self.route})
 
 
 def main():
@@ -221,12 +267,16 @@ def main():
         watchers.append(ProxyWatcher(output, plan["proxy_socket"]))
     if plan["rows"]:
         watchers += [RowWatcher(output, name, path, plan["rows"]) for name, path in plan["members"].items()]
+    if plan["virtual_address"]:
+        watchers.append(AddressWatcher(output, **plan["virtual_address"]))
     for watcher in watchers:
         watcher.start()
     for command in sys.stdin:
         if command.strip() == "clients":
             for what in plan["probes"]:
                 ProbeClient(output, what, tuple(plan["entrance"]), plan["password"]).start()
+            for index, (route, addresses) in enumerate(plan["routes"].items()):
+                RouteProbe(output, index, route, addresses, plan["password"]).start()
     os._exit(0)
 
 

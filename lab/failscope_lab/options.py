@@ -18,6 +18,8 @@ class Options:
     client: str = "monitor"
     # A service that has nothing to do with the database; only the stacks of `chaos` can run one.
     neighbour: str = ""
+    # The further services of a site; see sites/layout.py.
+    others: list = field(default_factory=list)
     subnet: str = "192.168.90"
     first_address: int = 11
     # What is pid 1 of a member's box: "container" (Patroni itself) or "host" (an init that outlives it).
@@ -43,7 +45,7 @@ class Options:
     @property
     def services(self):
         """Every service in start order; a pooler, client or neighbour without a name is left out."""
-        return [*self.dcs, *self.members, self.proxy, *filter(None, [self.pooler, self.client, self.neighbour])]
+        return [*self.dcs, *self.members, self.proxy, *filter(None, [self.pooler, self.client, self.neighbour]), *self.others]
 
     def address(self, service):
         return f"{self.subnet}.{self.first_address + [*self.services, 'observer'].index(service)}"

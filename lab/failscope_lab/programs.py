@@ -9,6 +9,7 @@ HOME = Path(os.environ.get("FAILSCOPE_LAB_HOME", "/opt/failscope-lab"))
 TOP = Path(__file__).resolve().parent.parent.parent
 SYSTEM_PYTHON = "/usr/bin/python3"
 CONSUL = HOME / "consul/bin/consul"
+KEEPALIVED, NGINX, REDIS = "/usr/sbin/keepalived", "/usr/sbin/nginx", "/usr/bin/redis-server"
 FAKETIME = "/usr/lib/*/faketime/libfaketimeMT.so.1"
 DEBIAN_PACKAGES = ["etcd-server", "haproxy", "pgbouncer", "postgresql-15", "iproute2", "nftables", "faketime",
                    "python3-venv", "procps", "util-linux", "libpq5"]

@@ -100,8 +100,8 @@ class StackCluster(Cluster):
 
 
 class StackLab(Lab):
-    def __init__(self, stack: stacks.Stack) -> None:
-        super().__init__(stack.options, cluster=StackCluster(stack))
+    def __init__(self, stack: stacks.Stack, cluster: StackCluster | None = None) -> None:
+        super().__init__(stack.options, cluster=cluster or StackCluster(stack))
         self.stack = stack
         self.client = client = stacks.CLIENTS.get(stack.client)
         self.rows_query = f"SELECT extract(epoch FROM {client.column}) AS at FROM {client.table}" if client and client.table else None
@@ -113,12 +113,10 @@ class StackLab(Lab):
         """Starts everything at once, as Compose does without health checks, so that any member may become the first primary."""
         self.started = time.time()
         self.cluster.create()
-        host, port = self.stack.entrance
         # Asking etcd and HAProxy costs much CPU time, and nothing is scored by their answers.
-        self.view.start(dcs={}, proxy_socket=None, probes=["write"], entrance=[self.options.address(host), port], rows=self.rows_query)
-        for service in self.options.services:
-            if service != self.options.client or not self.stack.client_waits:
-                self.cluster.start(service)
+        self.view.start(dcs={}, proxy_socket=None, rows=self.rows_query, **self.probe_plan())
+        for service in self.first_services():
+            self.cluster.start(service)
         self.until(self.primaries, "primary")
         self.prepare_database(self.primaries()[0])
         self.until(self.is_whole, "streaming replicas")
@@ -129,6 +127,14 @@ class StackLab(Lab):
         if self.rows_query:
             self.until(self.seen_rows, "write of the client")
         self.ready = time.time()
+
+    def probe_plan(self) -> dict:
+        host, port = self.stack.entrance
+        return {"probes": ["write"], "entrance": [self.options.address(host), port]}
+
+    def first_services(self) -> list[str]:
+        """Those that do not wait for the cluster, in the order of their start."""
+        return [service for service in self.options.services if service != self.options.client or not self.stack.client_waits]
 
     def prepare_database(self, member: str) -> None:
         super().prepare_database(member)
@@ -165,6 +171,12 @@ class StackLab(Lab):
 
     def primaries(self) -> list[str]:
         return [member for member in self.options.members if self.view.is_primary(member)]
+
+    def services_at(self, place: str) -> list[str]:
+        """Those that a fault of this place can hit."""
+        options = self.options
+        return {"primary": self.primaries(), "standby": self.replicas(), "dcs": options.dcs,
+                "entrance": [service for service in (options.proxy, options.pooler) if service]}[place]
 
     def is_whole(self) -> bool:
         return [member for member in self.options.members if not self.view.is_streaming(member)] == self.primaries()[:1]

@@ -8,6 +8,8 @@ from . import printing, programs
 from .options import Options
 
 Choice = TypeVar("Choice")
+# The lines of haproxy.cfg, by the title of their section.
+Sections = dict[str, list[str]]
 
 
 @dataclass(frozen=True)
@@ -233,8 +235,7 @@ def health_check(proxy: Proxy, role: str) -> list[str]:
     return [f"option httpchk {proxy.method} /{role}", "http-check expect status 200"]
 
 
-def haproxy_configuration(stack: Stack) -> str:
-    proxy = stack.proxy
+def common_sections(proxy: Proxy) -> Sections:
     # Without a `log` line, HAProxy in the foreground still warns on stderr.
     log = PROXY_LOGS.get(proxy.log, "")
     sections = {"global": ["maxconn 100", log],
@@ -243,12 +244,28 @@ def haproxy_configuration(stack: Stack) -> str:
         sections["defaults"] += ["log global", "option tcplog" if proxy.logs_sessions else ""]
     if proxy.resolves:
         sections["resolvers docker"] = ["parse-resolv-conf"]
+    return sections
+
+
+def server_defaults(proxy: Proxy) -> str:
+    return "default-server inter 3s fall 3 rise 2 on-marked-down shutdown-sessions init-addr libc,none" + (
+        " resolvers docker" if proxy.resolves else "")
+
+
+def haproxy_sections(stack: Stack) -> Sections:
+    proxy, sections = stack.proxy, common_sections(stack.proxy)
     target = POOLER_PORT if stack.pooler == "members" else 5432
     for backend, port, role in ((proxy.write_backend, WRITE_PORT, "primary"), (proxy.read_backend, READ_PORT, "replica")):
         if backend:
             sections[f"listen {backend}"] = [
-                f"bind *:{port}", *health_check(proxy, role),
-                "default-server inter 3s fall 3 rise 2 on-marked-down shutdown-sessions init-addr libc,none"
-                + (" resolvers docker" if proxy.resolves else ""),
+                f"bind *:{port}", *health_check(proxy, role), server_defaults(proxy),
                 *(f"server {name} {service}:{target} check port 8008" for service, name in proxy.servers.items())]
+    return sections
+
+
+def haproxy_configuration(stack: Stack) -> str:
+    return haproxy_text(haproxy_sections(stack))
+
+
+def haproxy_text(sections: Sections) -> str:
     return "".join(f"{title}\n" + "".join(f"    {line}\n" for line in lines if line) for title, lines in sections.items())

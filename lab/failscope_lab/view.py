@@ -27,6 +27,8 @@ class View:
             "entrance": [self.options.address(self.options.pooler), 6432] if self.options.pooler else None,
             "probes": ["write", "read"],
             "rows": None,
+            "routes": {},
+            "virtual_address": None,
             "password": clusters.PROBE_PASSWORD,
         }
         path = self.cluster.state / "observer.json"
