@@ -16,7 +16,10 @@ extension TimeResolver {
       let isEnclosed: Bool =
         witness != .source
         || groups[group].marks.contains { neighbours?.before($0) != nil && neighbours?.after($0) != nil }
-      if let offsets = vote(groups[group], brackets, witness, preferred: [0] + known, mayBeOff: isEnclosed) {
+      // Neither does it for one pasted block between two lines of another source.
+      let isOneBlock: Bool = witness == .input && Set(groups[group].marks.map { neighbours?.before($0) }).count == 1
+      let mayBeOff: Bool = isEnclosed && !isOneBlock
+      if let offsets = vote(groups[group], brackets, witness, preferred: [0] + known, mayBeOff: mayBeOff) {
         settled.append((group, offsets, brackets))
       }
     }

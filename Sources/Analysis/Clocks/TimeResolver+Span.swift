@@ -128,10 +128,16 @@ extension TimeResolver {
   }
 
   /// Whether its lines share a file with others, and no prefix tells that a collector put them there.
+  ///
+  /// Pasted blocks with the same kind of prefix are from one site's syslog, and so of one zone.
   private func isBlock(_ group: StampGroup) -> Bool {
     let source = table.sources[group.source]
-    return source.framing == .plain
-      && groups.contains { $0.source != group.source && table.sources[$0.source].input == source.input }
+    guard source.framing == .plain || source.framing.isOfHost else { return false }
+    return groups.contains { other in
+      let beside = table.sources[other.source]
+      return other.source != group.source && beside.input == source.input
+        && (source.framing == .plain || beside.framing == source.framing)
+    }
   }
 
   /// Whether a client's longest interruption holds a promotion; its short log lies within a long one in many zones.
