@@ -7,6 +7,10 @@ versions: "keepalived 1.2 to 2.3, vip-manager 1 to 4"
 programs: [Keepalived_vrrp, Keepalived, keepalived, vip-manager]
 levels: {DEBUG: debug, INFO: info, WARN: warning, ERROR: error, FATAL: fatal}
 heads:
+  # keepalived with --log-console, as in a container
+  - id: console
+    layout: '{skip} {time Mon D hh:mm:ss YYYY}: {message}'
+    example: 'Sat Jan  9 16:20:00 2027: (VI_1) Entering MASTER STATE'
   # vip-manager up to 2, and since 3
   - id: go
     layout: '{time YYYY/MM/DD hh:mm:ss} {message}'
@@ -89,9 +93,10 @@ messages:
     pattern: '(?:VRRP_Instance)?\((?<value>[\w.-]{1,60})\) Entering (?<state>MASTER) STATE'
     contains: ') Entering MASTER STATE'
     event: runtime.address
+    set: {reason: changed}
     examples:
-      - {line: '(VI_1) Entering MASTER STATE', fields: {value: VI_1, state: MASTER}}
-      - {line: 'VRRP_Instance(VI_1) Entering MASTER STATE', fields: {value: VI_1, state: MASTER}}
+      - {line: '(VI_1) Entering MASTER STATE', fields: {value: VI_1, state: MASTER, reason: changed}}
+      - {line: 'VRRP_Instance(VI_1) Entering MASTER STATE', fields: {value: VI_1, state: MASTER, reason: changed}}
   - id: backup_state
     meaning: 'keepalived is now in the BACKUP state: this node does not hold the virtual IP address.'
     versions: "keepalived"
@@ -100,9 +105,10 @@ messages:
     pattern: '(?:VRRP_Instance)?\((?<value>[\w.-]{1,60})\) Entering (?<state>BACKUP) STATE'
     contains: ') Entering BACKUP STATE'
     event: runtime.address
+    set: {reason: changed}
     examples:
-      - {line: '(VI_1) Entering BACKUP STATE', fields: {value: VI_1, state: BACKUP}}
-      - {line: '(VI_1) Entering BACKUP STATE (init)', fields: {value: VI_1, state: BACKUP}}
+      - {line: '(VI_1) Entering BACKUP STATE', fields: {value: VI_1, state: BACKUP, reason: changed}}
+      - {line: '(VI_1) Entering BACKUP STATE (init)', fields: {value: VI_1, state: BACKUP, reason: changed}}
   - id: check_failed
     meaning: keepalived's check of this node failed, which may move the virtual address away.
     versions: "keepalived"
@@ -136,3 +142,35 @@ messages:
     examples:
       - {line: 'VRRP_Script(chk_haproxy) succeeded'}
       - {line: '(VI_1) Changing effective priority from 100 to 102'}
+
+  # A message without a prefix is not tried behind one, so the console's messages have their own entries.
+  - id: console_state
+    meaning: keepalived took the virtual IP address on this node (MASTER), or does not hold it (BACKUP).
+    versions: "keepalived"
+    origin: keepalived/vrrp/vrrp.c
+    heads: [console]
+    pattern: '(?:VRRP_Instance)?\((?<value>[\w.-]{1,60})\) Entering (?<state>MASTER|BACKUP) STATE'
+    event: runtime.address
+    set: {reason: changed}
+    examples:
+      - {line: 'Sat Jan  9 16:20:00 2027: (VI_1) Entering MASTER STATE', fields: {value: VI_1, state: MASTER, reason: changed}}
+      - {line: 'Sat Jan  9 16:21:09 2027: (VI_1) Entering BACKUP STATE', fields: {value: VI_1, state: BACKUP, reason: changed}}
+  - id: console_fault
+    meaning: keepalived gave up the virtual IP address on this node, because a check or an interface failed.
+    versions: "keepalived"
+    origin: keepalived/vrrp/vrrp.c
+    heads: [console]
+    pattern: '(?:VRRP_Instance)?\((?<value>[\w.-]{1,60})\) (?<error>(?:Entering|Now in) FAULT (?:STATE|state))'
+    event: fault.other
+    set: {reason: address_fault}
+    examples:
+      - {line: 'Sat Jan  9 16:22:31 2027: (VI_1) Entering FAULT STATE', fields: {value: VI_1, error: Entering FAULT STATE, reason: address_fault}}
+  - id: console_note
+    meaning: keepalived logged its start or stop, the result of a check, or an advertisement.
+    versions: "keepalived"
+    origin: keepalived/core/main.c
+    heads: [console]
+    pattern: '(?:VRRP_Script\(|Script `|(?:VRRP_Instance)?\([\w.-]{1,60}\) |Start(?:ing|up) |Stopp(?:ing|ed)|Running on |Command line: |Configuration file |NOTICE: |Sending gratuitous ARP on )'
+    examples:
+      - {line: 'Sat Jan  9 16:19:57 2027: VRRP_Script(chk_haproxy) succeeded'}
+      - {line: 'Sat Jan  9 16:19:56 2027: Starting Keepalived v2.2.7 (01/16,2022)'}

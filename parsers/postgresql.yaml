@@ -199,6 +199,17 @@ messages:
     levels: [LOG]
     examples:
       - {line: '2026-11-23 01:24:02.572 UTC [13417] LOG:  disconnection: session time: 0:00:00.017 user=postgres database=postgres host=127.0.0.1 port=38790', real: true}
+  - id: duration_of_write
+    meaning: PostgreSQL finished a statement that writes, and logged how long it took.
+    versions: '13-18'
+    origin: postgres.c
+    pattern: 'duration: \d+\.\d+ ms  (?:statement|execute [^:]{1,200}): (?i:INSERT INTO|UPDATE|DELETE FROM) '
+    levels: [LOG]
+    event: server.wrote
+    examples:
+      - {line: '2026-11-23 01:48:26.300 UTC [84] LOG:  duration: 1.204 ms  statement: INSERT INTO orders VALUES (7)'}
+    near_misses:
+      - '2026-11-23 01:48:26.300 UTC [84] LOG:  duration: 0.051 ms  parse <unnamed>: INSERT INTO orders VALUES ($1)'
   - id: duration
     meaning: PostgreSQL logged how long a statement took.
     versions: '13-18'
@@ -3639,13 +3650,22 @@ messages:
     examples:
       - {line: '"root" execution of the PostgreSQL server is not permitted.', fields: {reason: other}}
   - id: image_init_done
-    meaning: The container's entrypoint initialised the data directory, or found it already initialised.
+    meaning: The container's entrypoint initialised the data directory, and now starts the server for good.
     versions: 'official image'
     origin: docker-entrypoint.sh
-    pattern: 'PostgreSQL (?:init process complete|Database directory appears to contain a database)'
+    pattern: 'PostgreSQL init process complete'
+    event: bootstrap.succeeded
     headless: true
     examples:
       - {line: 'PostgreSQL init process complete; ready for start up.'}
+  - id: image_init_skipped
+    meaning: The container's entrypoint found the data directory already initialised.
+    versions: 'official image'
+    origin: docker-entrypoint.sh
+    pattern: 'PostgreSQL Database directory appears to contain a database'
+    headless: true
+    examples:
+      - {line: 'PostgreSQL Database directory appears to contain a database; Skipping initialization'}
 
   # What remains
   - id: panic

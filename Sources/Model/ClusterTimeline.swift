@@ -1,7 +1,7 @@
 /// What a log shows about one cluster over time; docs/reference/formats.md lists subjects and values.
 public struct ClusterTimeline: Hashable, Sendable {
   public enum Subject: String, CaseIterable, Sendable {
-    case writes, pooler, route, lock, server, agent, replication, synchrony, dcs, start
+    case writes, pooler, route, proxy, lock, server, agent, replication, synchrony, dcs, start
     case dcsMember = "dcs_member"
   }
 
@@ -75,7 +75,9 @@ public struct ClusterTimeline: Hashable, Sendable {
     }
   }
 
-  public var members: [String] { lanes.filter { $0.subject != .dcsMember }.compactMap(\.member).distinct }
+  public var members: [String] {
+    lanes.filter { $0.subject != .dcsMember && $0.subject != .proxy }.compactMap(\.member).distinct
+  }
 
   public func clamped(from start: Instant = Instant(milliseconds: .min), to end: Instant = Instant(milliseconds: .max))
     -> Self

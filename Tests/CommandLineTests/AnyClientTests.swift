@@ -121,6 +121,14 @@ struct AnyClientTests {
     #expect(try Stack.outage(in: Stack.report(Stack.lines, "--client", "tester=\(use)")).observedBy != .client)
   }
 
+  @Test func theOptionPlacesAServer() throws {
+    let time = Stack.attempts[20].iso.dropLast().replacing("T", with: " ")
+    let lines = Stack.lines + ["wiki | \(time) UTC [1] LOG:  database system is ready to accept connections"]
+    func placement(in report: Report) -> PartPlacement? { report.cluster.parts?.first { $0.name == "wiki" }?.placement }
+    #expect(try placement(in: Stack.report(lines)) == .foreign)
+    #expect(try placement(in: Stack.report(lines, "--place", "wiki=own")) == .own)
+  }
+
   @Test func aMistypedSourceIsNamed() throws {
     #expect(try Stack.report(Stack.lines, "--client", "testr").input.warnings.contains { $0.contains("testr") })
   }

@@ -65,6 +65,11 @@ struct ApplicationLog {
     return log
   }
 
+  /// A writer that one refused connection has tied to the cluster's proxy.
+  func probed(every pause: Double, until end: Double = length) -> Self {
+    saying("probe", every: 1, in: 0.5..<1, Self.refused).saying("probe", every: pause, in: 1..<end, Self.written)
+  }
+
   /// The report on the lines up to a second.
   func report(until end: Double = length) throws -> Report {
     let lines = records.filter { $0.at <= end }.sorted { $0.at < $1.at }.flatMap { record in

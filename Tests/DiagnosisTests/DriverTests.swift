@@ -69,7 +69,7 @@ struct DriverTests {
 
   @Test("Beside a probe that writes, no failure is an incident", arguments: drivers)
   func besideProbe(driver: String) throws {
-    let probed = ApplicationLog().saying("probe", every: 2, in: 1..<360, ApplicationLog.written)
+    let probed = ApplicationLog().probed(every: 2)
     for situation in ["refused", "wrong-password", "other-port", "other-host"] {
       #expect(
         try Self.lastMinute(of: Self.record(of: driver, situation), after: probed).incidents.isEmpty,

@@ -143,7 +143,7 @@ struct FailingClientTests {
 
   @Test("A job that fails beside a probe is no incident")
   func jobBesideProbe() throws {
-    let log = ApplicationLog().saying("probe", every: 1, in: 1..<360, ApplicationLog.written)
+    let log = ApplicationLog().probed(every: 1)
       .saying("job", every: 1, in: 40..<60, ApplicationLog.written).saying(
         "job",
         every: 1,
@@ -151,6 +151,13 @@ struct FailingClientTests {
         ApplicationLog.refused
       )
     for end in [62.0, 75, 360] { #expect(try log.report(until: end).incidents.isEmpty) }
+  }
+
+  @Test("A writer that nothing ties to the cluster cancels no outage")
+  func untiedWriter() throws {
+    let log = ApplicationLog().saying("spooler", every: 1, in: 1..<360, ApplicationLog.written)
+      .saying(every: 2, in: 300..<360, ApplicationLog.refused)
+    #expect(try log.report().verdict.status == .outage)
   }
 
   @Test("Errors that go on after the probe has stopped are an outage")

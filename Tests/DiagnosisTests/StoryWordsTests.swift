@@ -13,7 +13,7 @@ struct StoryWordsTests {
     .clientWriteSucceeded, .clusterListed, .dcsPeerRestored, .dcsReconnected, .proxyCheckSucceeded,
     .proxyConnected, .proxySessionEnded, .recoveryEndOfWAL, .recoveryProgress, .replicationSlotChanged,
     .runtimeAttached, .serverCheckpoint, .serverLaunched, .serverParameterChanged, .serverProbed, .timelineFetching,
-    .timelineHistory, .recoveryRestored, .runtimeAddress, .runtimeFailedEarlier, .replicationDecoding, .clientSucceeded,
+    .timelineHistory, .recoveryRestored, .serverWrote, .runtimeFailedEarlier, .replicationDecoding, .clientSucceeded,
   ]
 
   @Test("Every kind of event has words or is left out on purpose", arguments: EventKind.allCases)

@@ -92,7 +92,7 @@ struct SchemaWalk {
     "lost_writes.why",
     "verdict.parts", "root_cause.conclusion", "root_cause.presumed", "coverage.command", "coverage.lacks",
     "schema.timeline_outside_incidents", "finding.over", "schema.undated_incidents", "evidence.path",
-    "incident.last_replayed_lsn", "timeline_entry.count", "timeline_entry.deciding",
+    "incident.last_replayed_lsn", "timeline_entry.count", "timeline_entry.deciding", "cluster.parts",
   ]
 
   /// Looks for objects that refuse further keys or have optional keys, in the schema itself.

@@ -12,8 +12,8 @@ public struct AnalysisOptions: Sendable {
   /// The user's parser files, which are tried before the bundled ones.
   public var parserDirectories: [String]
   public var version: String
-  /// What the user says of clients without a parser, by the names of their sources.
-  public var clients: [String: ClientUse] = [:]
+  /// What the user says of services and backends, by their names.
+  public var places: [String: GivenPlace] = [:]
   /// The name of the cluster, for the report and its commands; it replaces the one in the logs.
   public var clusterName: String?
   /// The hosts from which logs were fetched.

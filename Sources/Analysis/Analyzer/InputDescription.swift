@@ -65,9 +65,10 @@ struct InputDescription {
 
   /// Error lines that no parser knows, which must not go unreported.
   private var unrecognizedErrors: [String] {
-    let total = tallies.reduce(0) { $0 + $1.unrecognizedErrors }
+    let own = tallies.enumerated().filter { !observations.log.leftOutSources.contains(SourceID($0.offset)) }
+    let total = own.reduce(0) { $0 + $1.element.unrecognizedErrors }
     guard total > 0 else { return [] }
-    let shown = tallies.enumerated().flatMap { index, tally in
+    let shown = own.flatMap { index, tally in
       tally.samples.map { "\(material.sources[index].name):\($0.line)\(Input.beforeUnknownLine)\($0.text)" }
     }
     let rest = total - min(total, min(shown.count, Self.shownErrors))

@@ -10,13 +10,14 @@ struct Pipeline {
   private let catalogue: ParserCatalogue
   private let components: [Component]
   private let options: AnalysisOptions
-  private let whole: LogSummary
+  /// Of the sources of the whole log, apart from those of clients and unrelated services.
+  private let allSummaries: [SourceSummary]
 
   /// A stretch is the time between two long silences, and mostly the whole log.
   ///
   /// Only the last one's report has the earlier incidents; none lists the sources yet.
   func run(_ stretch: Stretch, after past: Past, isLast: Bool) -> (result: AnalysisResult, past: Past) {
-    let observations = observe(stretch)
+    let observations = observe(stretch, after: past)
     let log = diagnose(observations, of: stretch, after: past, isLast: isLast)
     let draft = draftReport(on: log, of: stretch, after: past, isLast: isLast)
     let verdict = judge(draft)
@@ -25,12 +26,15 @@ struct Pipeline {
   }
 
   /// The tracks: who led, which server ran, and where the proxy sent clients.
-  func observe(_ stretch: Stretch) -> Observations {
-    Observations(
+  func observe(_ stretch: Stretch, after past: Past = Past()) -> Observations {
+    var known = KnownParts()
+    (known.given, known.earlier, known.asked) = (options.places, past.parts, options.answers.only?.nodesByKind ?? [:])
+    return Observations(
       chronology: stretch.chronology,
       sources: stretch.sources.map { located(material.sources[$0.index]) },
       origin: options.correlation.origin,
-      configured: options.correlation.configured
+      configured: options.correlation.configured,
+      known: known
     )
   }
 
@@ -47,7 +51,7 @@ struct Pipeline {
       observations: observations,
       summaries: summaries(of: stretch),
       options: correlation,
-      whole: whole
+      whole: whole(without: observations.log.leftOutSources.map { stretch.sources[$0.index] })
     )
   }
 
@@ -135,7 +139,12 @@ extension Pipeline {
   init(material: ReportMaterial, catalogue: ParserCatalogue, components: [Component], options: AnalysisOptions) {
     (self.material, self.catalogue, self.components, self.options) = (material, catalogue, components, options)
     let all = Self.summaries(of: material.classified.tallies, components)
-    whole = LogSummary(all.filter { material.sources[$0.source]?.outsider == nil }, unread: material.unread)
+    allSummaries = all.filter { material.sources[$0.source]?.outsider == nil }
+  }
+
+  private func whole(without leftOut: [SourceID]) -> LogSummary {
+    let others = Set(leftOut)
+    return LogSummary(allSummaries.filter { !others.contains($0.source) }, unread: material.unread)
   }
 
   /// The answers to `check` follow the very last line.

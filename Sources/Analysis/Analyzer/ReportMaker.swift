@@ -36,7 +36,7 @@ public struct ReportMaker: Sendable {
       (result.report.input.proseLines, result.report.input.configurationLines) = (prose, settings)
       result.report.input.recognisedLines = max(0, result.report.input.recognisedLines - prose - settings)
     }
-    result.report.input.warnings += configuration.problems + idleCorrections(in: result.report.input)
+    result.report.input.warnings += configuration.problems + idlePlaces(in: result.report)
 
     result.timelines = history.timelines(continuedBy: result)
     if options.cutsSpans {
@@ -183,13 +183,15 @@ public struct ReportMaker: Sendable {
     return result
   }
 
-  private func idleCorrections(in input: Input) -> [String] {
-    options.clients.sorted { $0.key < $1.key }.compactMap { name, use in
-      guard let source = input.sources.first(where: { $0.name == name }) else {
-        return "--client names \(name), but no source is called so."
+  private func idlePlaces(in report: Report) -> [String] {
+    options.places.sorted { $0.key < $1.key }.compactMap { name, place in
+      func isMeant(_ other: String) -> Bool { [name: place].place(of: other) != nil }
+      if report.cluster.parts?.contains(where: { isMeant($0.name) }) == true { return nil }
+      guard let source = report.input.sources.first(where: { isMeant($0.name) }) else {
+        return "--place names \(name), but no service or backend is called so."
       }
-      return use == .unrelated || source.client != nil
-        ? nil : "--client changes nothing for \(name): it has a parser, or no attempts were found in it."
+      return place == .foreign || source.client != nil || source.member != nil
+        ? nil : "--place changes nothing for \(name): no attempts of a client were found in it."
     }
   }
 
@@ -204,7 +206,7 @@ public struct ReportMaker: Sendable {
         "The lines were sorted by their text, so those without a time are left out; give the log as it was written."
       )
     }
-    judged.classified.judgeOutsiders(among: &judged.sources, given: options.clients, catalogue)
+    judged.classified.judgeOutsiders(among: &judged.sources, given: options.places, catalogue)
     // What is left of a configuration file is masked as a setting.
     let settings = Set(material.documents.map(\.path))
     for (index, source) in judged.sources.enumerated() where !source.isNamedByPrefix && settings.contains(source.path) {

@@ -67,6 +67,7 @@ public struct CorrelatedLog: Sendable, ReadsObservations {
       found + stages.reservations(in: grounds, besides: found, facts, of: cluster)
       + stages.lostCommits(besides: incidents)
       + ClientNotes(observations: observations, writes: writes).all(besides: facts)
+      + [RouteNotes(observations: observations).move].compactMap(\.self)
     troubles = stages.troubles(in: lines, besides: incidents, findings, risks)
     (coverage, missingLogs) = stages.coverage(by: summaries, of: incidents, facts)
   }

@@ -130,7 +130,6 @@ struct DiagnosisStages: ReadsObservations {
     .map(\.reservation)
     grounds.calm = observations.calm
     grounds.refusal = observations.refusedHandover
-    grounds.foreignServices = log.foreignServices
     return grounds
   }
 

@@ -8,15 +8,18 @@ public final class Observations: Sendable {
   public let changes: Changes
   public let conditions: Conditions
 
-  public init(
+  public convenience init(
     chronology: Chronology,
     sources: [Source],
     origin: Origin = Origin(),
-    configured: [ConfiguredCluster] = []
+    configured: [ConfiguredCluster] = [],
+    known: KnownParts = KnownParts()
   ) {
-    log = IdentifiedLog(chronology, sources: sources, origin: origin, configured: configured) {
-      Observations(chronology: $0, sources: sources, configured: configured)
-    }
+    self.init(OwnLines(of: chronology, sources: sources, configured: configured, known: known), origin: origin)
+  }
+
+  private init(_ own: OwnLines, origin: Origin) {
+    log = IdentifiedLog(own, origin: origin) { Observations($0, origin: Origin()) }
     tracks = ClusterTracks(log)
     silences = Silences(tracks: tracks)
     changes = Changes(silences: silences)

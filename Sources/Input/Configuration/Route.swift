@@ -1,4 +1,5 @@
 import Algorithms
+import Model
 
 /// A way to PostgreSQL through HAProxy or PgBouncer; what a placeholder hides is nil.
 package struct Route: Hashable, Sendable {
@@ -56,7 +57,7 @@ package struct Route: Hashable, Sendable {
         name: database["name"]?.text ?? key,
         host: hosts.contains { $0.boundHost == nil } ? nil : (hosts.first { !$0.isLocal } ?? hosts.first)?.host,
         port: pooler.settings["listen_port"].map(\.number) ?? 6432,
-        isForWrites: !key.namesReads,
+        isForWrites: ServiceName(key).use != .reads,
         targets: (database["host"]?.text ?? "/").split(separator: ",").map {
           Target(name: nil, host: Address($0).host, port: port, isLocal: $0.hasPrefix("/") || Address($0).isLocal)
         },

@@ -202,6 +202,8 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case serverProbed = "server.probed"
   /// A checkpoint ended. `lsn`, `duration_s`, `text`.
   case serverCheckpoint = "server.checkpoint"
+  /// The server has finished a statement that writes.
+  case serverWrote = "server.wrote"
 
   // MARK: Recovery
   /// The server enters standby mode and follows a primary.

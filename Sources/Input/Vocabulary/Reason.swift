@@ -1,7 +1,8 @@
 /// Why something happened; the documentation of each event lists its reasons.
 public enum Reason: String, FieldWord {
   case activation, active, admin, agent, apply, archive, assigned, authentication, backends, backup, behind, bind, busy,
-    cancelled, certificate, cgroup, check, checkpoint, children, clients, closed, conditions, configuration, conflict,
+    cancelled, certificate, cgroup, changed, check, checkpoint, children, clients, closed, conditions, configuration,
+    conflict,
     crash, crashed, created, dcs, demotion, disabled, disappeared, diverged, dns, drain, drained, dropped, enabled,
     evicted, expired, failed, failsafe, fatal, fdatasync, follow, foreign, fork, hba, heartbeat, held, history, host,
     idle, immediate, inconsistent, joined, keepalive, key, killed, lag, leader, lifetime, lock, maintenance, memory,

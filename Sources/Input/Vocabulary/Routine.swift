@@ -19,7 +19,7 @@ extension EventKind {
     case .clientWriteSucceeded, .clientReadSucceeded, .clientSucceeded: .rhythmic
     case .agentHeartbeat, .agentLockOwner: .repeating
     case .proxyConnected, .proxySessionEnded, .proxyCheckSucceeded, .poolerServerConnected, .serverCheckpoint,
-      .recoveryRestored, .replicationDecoding, .runtimeAddress, .remark:
+      .serverWrote, .recoveryRestored, .replicationDecoding, .runtimeAddress, .remark:
       .passing
     case .dcsSlow: .sporadic
     default: .never
@@ -31,6 +31,7 @@ extension EventKind {
     switch (self, reason) {
     case (.poolerServerClosed, "lifetime"), (.poolerServerClosed, "idle"): .passing
     case (.proxySessionEnded, .some): .sporadic
+    case (.runtimeAddress, "changed"): .never
     default: routine
     }
   }

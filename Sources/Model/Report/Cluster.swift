@@ -7,6 +7,8 @@ public struct Cluster: Codable, Hashable, Sendable {
   public var primaryAtEnd: String?
   public var timelineAtStart: Int?
   public var timelineAtEnd: Int?
+  /// What was counted and what was left out; nil in a report that was stored without it.
+  public var parts: [SitePart]?
 
   public init(
     name: String? = nil,
@@ -31,7 +33,7 @@ public struct Cluster: Codable, Hashable, Sendable {
   private enum CodingKeys: String, CodingKey {
     case name
     case systemIdentifier = "system_identifier"
-    case dcs, members
+    case dcs, members, parts
     case primaryAtStart = "primary_at_start"
     case primaryAtEnd = "primary_at_end"
     case timelineAtStart = "timeline_at_start"

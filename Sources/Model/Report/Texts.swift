@@ -105,6 +105,14 @@ private struct TextChange {
     }
     change(&cluster.primaryAtStart)
     change(&cluster.primaryAtEnd)
+    guard var parts = cluster.parts else { return }
+    each(&parts) { part in
+      change(&part.name)
+      change(&part.source)
+      change(&part.proxy)
+      change(&part.leadsTo)
+    }
+    cluster.parts = parts
   }
 
   func change(_ notable: inout Notable) {

@@ -298,7 +298,7 @@ package struct CaseBuilder {
       bare.files = [:]
       return bare
     }
-    let clients = options.clients.sorted { $0.key < $1.key }.map { (redactor.renamed($0.key), $0.value) }
+    let clients = options.places.sorted { $0.key < $1.key }.map { (redactor.renamed($0.key), $0.value) }
     var stored = CaseOptions(
       since: options.since,
       until: options.until,

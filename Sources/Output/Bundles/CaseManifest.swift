@@ -64,7 +64,7 @@ public struct CaseOptions: Codable, Hashable, Sendable {
   public var year: Int?
   public var quietPeriod: Double
   public var namespace: String?
-  public var clients: [String: ClientUse]?
+  public var clients: [String: GivenPlace]?
   /// The name that the user has given to the cluster.
   public var cluster: String?
   /// Nil if no host was asked, or names are hidden.
@@ -79,7 +79,7 @@ public struct CaseOptions: Codable, Hashable, Sendable {
     year: Int?,
     quietPeriod: Double,
     namespace: String? = nil,
-    clients: [String: ClientUse]? = nil,
+    clients: [String: GivenPlace]? = nil,
     hosts: [HostFacts]? = nil,
     configuration: ConfigurationSummary? = nil
   ) {

@@ -136,7 +136,7 @@ extension CaseOptions {
     options.hosts = hosts ?? []
     options.clusterName = options.clusterName ?? cluster
     options.configuration = configuration
-    options.clients.merge(clients ?? [:]) { given, _ in given }
+    options.places.merge(clients ?? [:]) { given, _ in given }
     return options
   }
 }

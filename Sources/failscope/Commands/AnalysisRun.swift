@@ -71,7 +71,7 @@ struct AnalysisRun {
       found.report.input.warnings.append("Not every given file could be read.")
 
     }
-    let zones = Self.complaints(about: reading, sources: found.sources)
+    let zones = Self.complaints(about: reading, in: found)
     for complaint in found.complaints + zones { Complaint.write(complaint) }
     if readable == ["-"], System.isPipe("/dev/stdin"), options.until == nil, answers.isEmpty,
       let warning = Self.warning(aboutAgeOf: found.report.input.lastAt, now: System.now)
@@ -186,16 +186,15 @@ struct AnalysisRun {
       + "Patroni logs every few seconds: if this log is current, its members are stopped or frozen."
   }
 
-  /// Warnings about time zones for sources that do not exist, which are most likely typing errors.
-  static func complaints(about reading: ReadingOptions, sources: [Source]) -> [String] {
-    let given =
-      reading.timezones.filter { zone in
-        zone.source != "*" && reading.hosts?.contains { $0.name == zone.source } != true
-      }.map { ("--timezone", $0.source) }
-      + reading.clients.map { ("--client", $0.source) }
-    guard !given.isEmpty else { return [] }
-    let names = sources.map(\.name).distinct
-    return given.filter { !names.contains($1) }.map { option, source in
+  /// Warnings about options for sources that do not exist, which are most likely typing errors.
+  static func complaints(about reading: ReadingOptions, in result: AnalysisResult) -> [String] {
+    let names = result.sources.map(\.name).distinct
+    let zones = reading.timezones.map(\.source).filter { source in
+      source != "*" && reading.hosts?.contains { $0.name == source } != true && !names.contains(source)
+    }
+    let parts: [String] = names + (result.report.cluster.parts ?? []).map(\.name)
+    let places = reading.places.filter { given in !parts.contains { [given.name: given.place].place(of: $0) != nil } }
+    return (zones.map { ("--timezone", $0) } + places.map { ("--place", $0.name) }).map { option, source in
       "\(option): there is no source '\(source)'. The sources are \(names.prefix(12).joined(separator: ", "))."
     }
   }

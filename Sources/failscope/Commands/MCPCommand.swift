@@ -65,7 +65,7 @@ extension MCPCommand: ToolCommands {
     let run = try AnalysisRun(FetchedLogs(input, reading), hypotheses: hypotheses, selection: request.selection)
     var result = run.result
     if !result.isRecognised { try run.requireRecognition() }
-    result.report.input.warnings += AnalysisRun.complaints(about: reading, sources: result.sources)
+    result.report.input.warnings += AnalysisRun.complaints(about: reading, in: result)
     return result
   }
 

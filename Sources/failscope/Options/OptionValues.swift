@@ -3,9 +3,9 @@ import Diagnosis
 import Model
 
 /// What the user says of a source that is no part of the cluster.
-struct SourceUse: Hashable {
-  var source: String
-  var use: ClientUse
+struct NamedPlace: Hashable {
+  var name: String
+  var place: GivenPlace
 }
 
 /// Parses option values; each error shows an example of a correct one.
@@ -26,14 +26,15 @@ enum OptionValues {
     return zone
   }
 
-  static func client(_ text: String) throws -> SourceUse {
+  static func place(_ text: String) throws -> NamedPlace {
     let equals = text.lastIndex(of: "=")
-    let source = String(text[..<(equals ?? text.endIndex)])
-    let word = equals.map { String(text[text.index(after: $0)...]) } ?? ClientUse.writes.rawValue
-    guard !source.isEmpty, let use = ClientUse(rawValue: word), [.writes, .reads, .unrelated].contains(use) else {
-      throw ValidationError("Write a client as probe=writes, probe=reads or probe=unrelated")
+    let name = String(text[..<(equals ?? text.endIndex)])
+    let word = equals.map { String(text[text.index(after: $0)...]) } ?? GivenPlace.writes.rawValue
+    guard !name.isEmpty, let place = word == PartPlacement.foreign.rawValue ? .foreign : GivenPlace(rawValue: word)
+    else {
+      throw ValidationError("Write a place as NAME=own, NAME=foreign, NAME=writes or NAME=reads")
     }
-    return SourceUse(source: source, use: use)
+    return NamedPlace(name: name, place: place)
   }
 
   static let year = number(in: 1990...9999, "Write a year with four digits, such as 2026")

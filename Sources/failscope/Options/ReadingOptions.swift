@@ -19,8 +19,8 @@ struct ReadingOptions: ParsableArguments {
   )
   var timezones: [SourceZone] = []
 
-  @Option(name: .customLong("client"), help: Self.clientHelp, transform: OptionValues.client)
-  var clients: [SourceUse] = []
+  @Option(name: Self.placeNames, help: Self.placeHelp, transform: OptionValues.place)
+  var places: [NamedPlace] = []
 
   @Option(help: ArgumentHelp("Name of the cluster, for tickets and commands.", valueName: "name"))
   var cluster: String?
@@ -41,10 +41,11 @@ struct ReadingOptions: ParsableArguments {
   var quietPeriod = Self.defaultQuietPeriod
 
   static let defaultQuietPeriod = 30.0
-  static var clientHelp: ArgumentHelp {
+  static var placeNames: NameSpecification { [.customLong("place"), .customLong("client")] }
+  static var placeHelp: ArgumentHelp {
     ArgumentHelp(
-      "Treat a log as a writer, a reader or unrelated: app=writes, app=reads or app=unrelated. Can be repeated.",
-      valueName: "source=use"
+      "Count a service or a backend as own, or as one that writes or reads, or leave it out as foreign: lb2=own, app=writes, web=foreign. Can be repeated.",
+      valueName: "name=place"
     )
   }
 
@@ -66,7 +67,7 @@ struct ReadingOptions: ParsableArguments {
       version: Version.current
     )
     options.clusterName = cluster
-    for client in clients { options.clients[client.source] = client.use }
+    for given in places { options.places[given.name] = given.place }
     return options
   }
 }

@@ -54,6 +54,8 @@ struct Past: Sendable {
 
   // MARK: - For the next lines
 
+  var parts: [SitePart] { frame?.cluster.parts ?? [] }
+
   var risks: [Incident] { closed.filter { $0.risk != nil } + lasting }
 
   var context: CorrelationContext? {

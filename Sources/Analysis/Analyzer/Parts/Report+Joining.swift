@@ -64,8 +64,26 @@ extension Cluster {
         cluster.members.append(old)
       }
     }
+    if parts != nil || earlier.parts != nil { cluster.parts = (parts ?? []).joined(to: earlier.parts ?? []) }
     return cluster
   }
+}
+
+extension [SitePart] {
+  /// The later lines decide, unless they show nothing of a part or only repeat its placement.
+  fileprivate func joined(to earlier: [SitePart]) -> [SitePart] {
+    let kept: [SitePart] = earlier.suffix(Self.mostParts).map { old in
+      guard var part = first(where: old.isSame) else { return old }
+      guard part.placement == old.placement else { return part.tie == .none && !old.tie.isGuess ? old : part }
+      if !old.tie.isGuess { (part.tie, part.source, part.line) = (old.tie, old.source, old.line) }
+      (part.use, part.leadsTo) = (part.use ?? old.use, (old.leadsTo + part.leadsTo).distinct)
+      return part
+    }
+    return kept + filter { part in !kept.contains(where: part.isSame) }
+  }
+
+  /// Limits the memory of a `tail` that sees ever new names.
+  private static var mostParts: Int { 512 }
 }
 
 extension [ObservedSetting] {

@@ -1,3 +1,4 @@
+import Algorithms
 package import Model
 package import State
 
@@ -64,6 +65,15 @@ package struct InsideAnswers: Sendable {
   /// The containers or hosts that run a program of this cluster.
   package var nodes: Set<String> {
     Set(members.map(\.patroni.node) + stores.map(\.program.node) + entrances.map(\.program.node))
+  }
+
+  /// The same, by the kind of program.
+  package var nodesByKind: [SitePart.Kind: Set<String>] {
+    let (poolers, proxies) = entrances.map(\.program).partitioned(by: \.isProxy)
+    let programs: [SitePart.Kind: [AskedProgram]] = [
+      .server: members.map(\.patroni), .dcs: stores.map(\.program), .proxy: proxies, .pooler: poolers,
+    ]
+    return programs.mapValues { Set($0.map(\.node)) }
   }
 
   /// All that a report may mention, although no log does.

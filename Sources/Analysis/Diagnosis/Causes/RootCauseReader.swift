@@ -125,7 +125,7 @@ struct RootCauseReader {
     let onset = Window(from: facts.start - ProxyTime.poolerAttempt, to: facts.start + Slack.step)
     if let down = facts.tracks.proxies.transitions.within(onset).last(where: {
       !$0.isUp && $0.by.reason == .dns && $0.by.integer(.active) == 0
-        && !facts.tracks.proxies.readBackends.contains($0.backend)
+        && $0.isForWrites
     }) {
       return ("The proxy's DNS lookup of \(down.server)", down.by)
     }

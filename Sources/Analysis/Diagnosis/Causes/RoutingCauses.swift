@@ -54,13 +54,15 @@ extension RootCauseReader {
     let exit = exit(of: .proxy)
     cause.earliest = restarts.first?.start
     let isBack =
-      restarts.contains { $0.window.to != nil } || facts.tracks.proxies.starts.last?.index ?? -1 > exit?.index ?? .max
+      restarts.contains { $0.evidence.last?.isStart == true }
+      || facts.tracks.proxies.starts.last?.index ?? -1 > exit?.index ?? .max
+    let proxy: String = facts.log.name(ofEntrance: .proxy, in: restarts.first?.evidence.first ?? exit)
     cause.support(0.85, by: (restarts.first?.evidence ?? []).filter { $0 != exit } + [exit]) {
       if restarts.first?.evidence.first?.reason == .noListener {
-        return "The proxy could not start a listener, and exited."
+        return "\(proxy) could not start a listener, and exited."
       }
-      if isBack, exit?[.code] != "137" { return "The proxy was restarted." }
-      return "The proxy \(exit?.ending ?? "stopped")\(isBack ? " and was started again" : "")."
+      if isBack, exit?[.code] != "137" { return "\(proxy) was restarted." }
+      return "\(proxy) \(exit?.ending ?? "stopped")\(isBack ? " and was started again" : "")."
     }
     if cause.support.isEmpty, let end = facts.conditions.lostEntrance(.proxy), end.earliest <= firstError,
       facts.tracks.clients.writesSucceeded.after(firstError + Slack.stamp).isEmpty, facts.status != .resolved
@@ -88,8 +90,13 @@ extension RootCauseReader {
     var cause = Hypothesis(.poolerRestart, component: "pgbouncer")
     let downs = facts.draft.all(.poolerDown)
     cause.earliest = downs.first?.start
+    let pooler: String = facts.log.name(ofEntrance: .pooler, in: downs.first?.evidence.first)
+    let isBack: Bool = !facts.tracks.routes.stops(of: .pooler).contains {
+      $0.window.to == nil && downs.first?.evidence == $0.evidence
+    }
     cause.support(0.85, by: downs.first?.evidence ?? []) {
-      downs.allSatisfy { $0.window.to != nil } ? "The pooler stopped and was started again." : "The pooler stopped."
+      isBack && downs.allSatisfy { $0.window.to != nil }
+        ? "\(pooler) stopped and was started again." : "\(pooler) stopped."
     }
     let exit = downs.isEmpty ? exit(of: .pooler) : nil
     cause.support(0.85, by: [exit]) { "The pooler \(exit?.ending ?? "stopped")." }
@@ -104,7 +111,7 @@ extension RootCauseReader {
 
   private var downs: [Occurrence] {
     facts.tracks.proxies.transitions.within(facts.window).filter {
-      !$0.isUp && !facts.tracks.proxies.readBackends.contains($0.backend)
+      !$0.isUp && $0.isForWrites
     }.map(\.by)
   }
 
@@ -178,7 +185,7 @@ extension RootCauseReader {
     let before = Window(from: first.at - facts.tracks.timing.ttl, to: first.at + Slack.stamp)
     let wrong = facts.tracks.proxies.transitions.last {
       $0.isUp && $0.member != leader && $0.member != nil && before.contains($0.at)
-        && !facts.tracks.proxies.readBackends.contains($0.backend)
+        && $0.isForWrites
     }
     cause.support(0.4, by: [wrong?.by]) { "The proxy had just marked \(wrong?.server ?? "") UP." }
     let isOwn = facts.conditions.isAloneInRefusingWrites(leader, in: facts.window)

@@ -10,17 +10,27 @@ struct ClientNotes: ReadsObservations {
     guard let first = failures.first, let last = failures.last else { return nil }
     let until = tracks.keepsFailing(failures) ? "the end of the log" : last.at.timeOfDay
     let when = first.at == last.at ? "at" : "from \(first.at.timeOfDay) to"
+    if let backend = emptyBackend(ofReader: failures) {
+      let clause = "the reads of \(log.name(of: last.source)) failed \(when) \(until), while \(backend) had no server"
+      return Finding(.openQuestion, by: [tracks.evidence(last)], clause)
+    }
     let writers = tracks.clients.writesSucceeded.within(Window(from: first.at, to: last.at)).map(\.source)
     let context =
       if tracks.shows(.answeredClient, last) {
         "with an error that the server answered"
-      } else if let other = writers.first(where: { $0 != last.source }) ?? tracks.witness(at: last.at) {
+      } else if let other = writers.first(where: { $0 != last.source }) {
         "while \(log.name(of: other)) wrote"
       } else {
         "and no line of the cluster explains all of that"
       }
     let clause = "the client \(log.name(of: last.source)) failed \(when) \(until), \(context)"
     return Finding(.openQuestion, by: [tracks.evidence(last)], clause)
+  }
+
+  /// The backend for reads whose loss explains a reader's failures.
+  private func emptyBackend(ofReader failures: [Occurrence]) -> String? {
+    guard let last = failures.last, tracks.isReader(last.source) else { return nil }
+    return tracks.vacanciesOfReads.last { $0.window.widened(bySeconds: ProxyTime.checks).contains(last.at) }?.backend
   }
 
   /// What the reader should know of clients, although it changes no status.
@@ -35,7 +45,7 @@ struct ClientNotes: ReadsObservations {
   private func silence(of probe: SteadyWriter) -> Finding {
     let name: String = log.name(of: probe.lastWrite.source)
     let summary = "The client \(name) wrote regularly, and has logged nothing since \(time(probe.lastWriteAt))."
-    return note(summary + " It hangs or was stopped.", by: tracks.lastWrite(of: probe))
+    return note(summary + " It hangs or was stopped", by: tracks.lastWrite(of: probe))
   }
 
   /// The host may be an alias of the cluster, which only the reader knows.
@@ -45,7 +55,7 @@ struct ClientNotes: ReadsObservations {
     else { return nil }
     let name: String = log.name(of: last.source)
     let summary = "The client \(name) cannot reach \(host), which no log shows as a part of this cluster."
-    return note(summary + " If it is one, add `--client \(name)=writes`.", by: tracks.evidence(last))
+    return note(summary + " If it is one, add `--place \(name)=writes`", by: tracks.evidence(last))
   }
 
   private func note(_ summary: String, by line: Evidence) -> Finding {

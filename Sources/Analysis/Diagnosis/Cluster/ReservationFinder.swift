@@ -40,15 +40,23 @@ struct ReservationFinder: ReadsObservations {
     guard end.present == nil else {
       return [lostSynchrony, recreation, failingDisk, crashLoop, lockedOutRole, failingClient].compactMap(\.self)
     }
-    guard end.isAtWork else { return (incidents.isEmpty ? listed : []) + [undatedFailover].compactMap(\.self) }
-    let present = [
-      namesakes, finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,
-      finding(.partialView, by: tracks.lock.changes.last?.latest, conditions.disagreement),
-      unmanagedLeader, weakDCS, lostSynchrony,
-      finding(.atRisk, by: tracks.proxies.stranded, conditions.strandedProxy),
-      recreation, failingDisk, crashLoop, refusedReplication ?? lockedOutRole,
-      failingContact, failingClient ?? abandonedClient, undatedFailover,
-    ].compactMap(\.self)
+    let routes = RouteNotes(observations: observations)
+    guard end.isAtWork else {
+      // Beside an outage, such a question would only distract.
+      let questions: [Finding] = incidents.isEmpty ? listed + routes.questions : []
+      return questions + [routes.doubleAddress, undatedFailover].compactMap(\.self)
+    }
+    // A client that writes shows that its way is open.
+    let doubts: [Finding] = end.writes?.basis == .shown ? [] : routes.questions + [routes.idleBackend].compacted()
+    let present =
+      [
+        namesakes, finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,
+        finding(.partialView, by: tracks.lock.changes.last?.latest, conditions.disagreement),
+        unmanagedLeader, weakDCS, lostSynchrony,
+        routes.doubleAddress,
+        recreation, failingDisk, crashLoop, refusedReplication ?? lockedOutRole,
+        failingContact, failingClient ?? abandonedClient, undatedFailover,
+      ].compactMap(\.self) + routes.spareLosses + doubts
     // Past trouble matters only if no incident tells it.
     return incidents.isEmpty ? listed + present + [pastStall].compacted() : present
   }

@@ -118,7 +118,7 @@ extension FindingDetectors {
   /// address or cannot reach the new one.
   var proxyMissedPrimary: Finding? {
     guard let member = facts.newPrimary ?? facts.change?.newPrimary, let since = facts.milestones.writableAt,
-      let span = facts.tracks.proxies.withoutServer.last(where: { $0.window.to.map { $0 > since } ?? true })
+      let span = facts.tracks.routes.withoutServer.last(where: { $0.window.to.map { $0 > since } ?? true })
     else { return nil }
     let from = max(since, span.window.from)
     let to = span.window.to ?? facts.log.lastAt

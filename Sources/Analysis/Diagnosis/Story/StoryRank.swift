@@ -21,7 +21,9 @@ enum StoryRank: Comparable {
     let isRoutineEnd = occurrence.kind == .poolerServerClosed && Self.routineEnds.contains(occurrence.reason ?? .other)
     // `Exception when working with leader` only says that the leader did not answer yet.
     let isRetry = occurrence.kind == .rewindImpossible && occurrence.reason == .unreachable
-    self = isList || isDump || isRoutineEnd || isRetry ? .omitted : Self.ranks[occurrence.kind.number]
+    // vip-manager repeats its state in every round.
+    let isReport = occurrence.kind == .runtimeAddress && occurrence[.value] == nil
+    self = isList || isDump || isRoutineEnd || isRetry || isReport ? .omitted : Self.ranks[occurrence.kind.number]
   }
 
   init(of row: TimelineEntry) {

@@ -158,6 +158,7 @@ enum StoryWords {
     // Containers, units and hosts.
     .runtimeExited: "{name|who} exits[ with code {code}][ (signal {signal})]",
     .runtimeStateChanged: "{name|who} is {state}",
+    .runtimeAddress: "keepalived is {state} for the virtual address of {value}",
     .runtimeStoppingAll: "someone stops all containers",
     // What tools list.
     .clusterMemberListed: "listed: {who|member} is {role}, {state}[, timeline {timeline}]",

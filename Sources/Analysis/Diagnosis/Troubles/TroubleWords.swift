@@ -60,9 +60,6 @@ package struct TroubleWords {
   }
 
   package func advice(_ trouble: RuleEpisode) -> String? {
-    if trouble.seemsForeign {
-      return "By its name, this backend does not lead to PostgreSQL: check the program behind it."
-    }
     let all = trouble.answer.allAdvice
     guard manager != .patroni else { return all.first.map { step($0, trouble.component, trouble) } }
     // Under another manager, the sentences about Patroni would mislead.

@@ -76,8 +76,11 @@ extension AdviceContext {
       proxy = missed
     }
     stoppedProxy = proxy.isHalted ? proxy : Self.stopped(.proxy, in: observations)
+    hasOtherProxy =
+      observations.conditions.lostEntrance(.proxy) == nil && observations.tracks.routes.spareStop(of: .proxy) != nil
     proxiedMembers = Set(observations.tracks.proxies.transitions.compactMap(\.member))
-    if let source = observations.conditions.poolerSource {
+    let poolerStop: RouteClosure? = observations.tracks.routes.stoppedPooler
+    if let source = poolerStop?.by.source ?? observations.conditions.poolerSource {
       pooler = Runtime(of: source, "pgbouncer", unknown: "POOLER_HOST", in: observations, typed: typed.runtime)
     } else if let missed = Runtime(missed: .pooler, in: observations) {
       pooler = missed
@@ -91,19 +94,20 @@ extension AdviceContext {
     isRouteLost =
       routeLoss != nil
       && observations.tracks.leadership.terms.last.map { observations.log.lastAt > $0.from + ProxyTime.checks } ?? false
-    let vacancies = observations.tracks.proxies.withoutServer
+    let vacancies = observations.tracks.routes.withoutServer
     let changes = [observations.tracks.leadership.terms.dropFirst().last?.from, vacancies.last?.window.to].compactMap(
       \.self
     )
     isRouteNew = changes.contains { observations.log.lastAt < $0 + ProxyTime.poolerAttempt }
     ttl = Int(min(observations.tracks.timing.ttl, Horizon.memory).rounded(.up))
     poolerPauses = observations.conditions.openPauses
-    isPoolerDown = pooler.isHalted || observations.tracks.poolers.downs.last.map { $0.window.to == nil } ?? false
+    isPoolerDown = pooler.isHalted || poolerStop != nil
     if !isPoolerDown, let stopped = Self.stopped(.pooler, in: observations) { (pooler, isPoolerDown) = (stopped, true) }
   }
 
   private static func stopped(_ program: ComponentRole, in observations: Observations) -> Runtime? {
-    guard let exit = observations.conditions.lostEntrance(program) else { return nil }
+    guard let exit = observations.conditions.lostEntrance(program) ?? observations.tracks.routes.spareStop(of: program)
+    else { return nil }
     let (unit, host) = program == .proxy ? ("haproxy", "PROXY_HOST") : ("pgbouncer", "POOLER_HOST")
     if exit.reason == .unit { return Runtime(of: exit.source, unit, unknown: host, in: observations) }
     let name = exit[.name] ?? observations.log.name(of: exit.source)

@@ -75,6 +75,8 @@ public struct AdviceContext: Hashable, Sendable {
   var proxy: Runtime = Runtime(kind: .host, name: "PROXY_HOST")
   /// Where the proxy ran that ended and was not started again.
   var stoppedProxy: Runtime?
+  /// Whether that is one of several, and writes may pass another one.
+  var hasOtherProxy = false
   /// Members that the proxy has marked UP or DOWN.
   var proxiedMembers: Set<String> = []
   /// Where the pooler runs; a placeholder without its log.

@@ -12,7 +12,7 @@ enum RouteLoss: Equatable {
   /// Nil if the proxy has a server for writes at the end of the log.
   init?(of leader: String?, in observations: Observations) {
     let proxies = observations.tracks.proxies
-    guard proxies.withoutServer.contains(where: { $0.window.to == nil }) else { return nil }
+    guard observations.tracks.routes.withoutServer.contains(where: { $0.window.to == nil }) else { return nil }
     let down = leader.flatMap { proxies.lastChange(forWritesTo: $0) }.flatMap { $0.isUp ? nil : $0.by }
     if down?.reason == .maintenance {
       self = .disabled

@@ -47,7 +47,11 @@ enum RestartProxy: RemedyDefinition {
   private static func presumed(in advice: Advice) -> Step? {
     let proxy = advice.context.proxy
     if let stopped = advice.context.stoppedProxy {
-      var step = step("Start the proxy again: without it, clients reach no server.", [stopped.starting("haproxy")])
+      let summary: String =
+        advice.context.hasOtherProxy
+        ? "Start the proxy \(stopped.name) again, unless somebody stopped it on purpose."
+        : "Start the proxy again: without it, clients reach no server."
+      var step = step(summary, [stopped.starting("haproxy")])
       step.answers = advice.found(.proxyMissedPrimary, .noServerAvailable)
       return step
     }

@@ -22,8 +22,6 @@ package struct Grounds: Sendable {
   package var calm = ""
   /// A change of leader that was asked for in vain.
   package var refusal: (sentence: String, evidence: [Evidence])?
-  /// The containers or hosts whose lines were left out as those of other services.
-  package var foreignServices: [String] = []
   /// Nil if the lines are all of one period, and were all held at once.
   package var past: EarlierParts?
   /// Why lines are missing, as a clause.

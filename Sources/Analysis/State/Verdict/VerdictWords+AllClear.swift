@@ -5,28 +5,22 @@ extension VerdictWords {
     grounds.past?.silence.map { "there are no lines from \($0.lowerBound.dateAndTime) to \($0.upperBound.dateAndTime)" }
   }
 
-  /// An all-clear that rests on leaving lines out says so, as the reader may know better.
   var allClear: Wording {
     let clear = AllClear(end)
-    let others = grounds.foreignServices
-    let aside =
-      others.first.map {
-        "; \($0) \(others.count == 1 ? "was" : "and \(others.count - 1) more were") taken for no part of the cluster"
-      } ?? ""
     guard let last = report.incidents.last else {
       let calm = silence.map { "The log shows no incident, and the primary is working; \($0)" } ?? grounds.calm
       let doubts = end.members.count < 2 && end.present == nil ? ["whether a standby replicates"] : []
       guard let refusal = grounds.refusal else {
         // After a check, a row of its own says who does what.
-        let title = end.present == nil ? "\(clear.standing) \(calm)\(aside)." : nil
-        return clear.words(calm + aside).titled(title, doubts: doubts)
+        let title = end.present == nil ? "\(clear.standing) \(calm)." : nil
+        return clear.words(calm).titled(title, doubts: doubts)
       }
-      return clear.words("\(refusal.sentence) \(calm)\(aside)")
-        .titled(silence == nil && aside.isEmpty ? "\(refusal.sentence) \(clear.standing)" : nil, by: refusal.evidence)
+      return clear.words("\(refusal.sentence) \(calm)")
+        .titled(silence == nil ? "\(refusal.sentence) \(clear.standing)" : nil, by: refusal.evidence)
     }
     let doubts = [diskDoubt, end.isHeard ? nil : "whether all members are back"].compactMap(\.self)
-    let standing = "\(clear.standing.dropLast())\(aside)."
-    return clear.words(recovery(after: last) + aside)
+    let standing = clear.standing
+    return clear.words(recovery(after: last))
       .titled(standing + (doubts.isEmpty ? "" : " The log does not show \(listText(doubts))."))
       .explained(service: standing, doubts: doubts)
   }

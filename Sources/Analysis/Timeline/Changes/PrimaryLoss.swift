@@ -89,7 +89,7 @@ extension Changes {
     let hasLostStreams =
       (refused.count > 1 || isClientFailing)
       && refused.contains { log.occurrences.contains(.replicationBroken, member: $0, in: Window(from: seen, to: nil)) }
-    guard hasLostStreams || tracks.proxies.withoutServer.last.map({ $0.window.to == nil }) == true else { return false }
+    guard hasLostStreams || tracks.routes.withoutServer.last.map({ $0.window.to == nil }) == true else { return false }
     return PrimaryLoss(of: term.member, before: log.lastAt, after: term.from, changes: self).evidence.contains {
       $0.kind == .replicationConnectFailed && $0.at > seen
     }

@@ -9,15 +9,7 @@ extension Conditions {
       return "\(end[.name] ?? log.name(of: end.source)) has ended, and no line shows that it started again"
     }
     if let pause = openPause { return "\(log.name(of: pause.source)) has been paused since \(pause.at.timeOfDay)" }
-    if let loss = tracks.proxies.stranded, !hasClientSucceeded(after: loss) { return strandedProxy }
     return lastingRefusal
-  }
-
-  /// Which of several proxies has no server for writes; the log does not show which of them clients use.
-  public var strandedProxy: String? {
-    tracks.proxies.stranded.map {
-      "the proxy \(log.name(of: $0.source)) has had no server for writes since \($0.at.timeOfDay)"
-    }
   }
 
   /// Whether a proxy without times was restarted often enough to explain each outage that the cluster does not.
@@ -42,52 +34,38 @@ extension Conditions {
   public var lostEntrance: Occurrence? { lostEntrance(.proxy) ?? lostEntrance(.pooler) }
 
   package func lostEntrance(_ program: ComponentRole) -> Occurrence? {
-    // After a failed reload, HAProxy's master process logs errors, but the old workers keep running.
-    let reload = log.occurrences.of(.faultConfiguration).last { $0.role == .proxy }?.index ?? -1
-    let failedStarts = log.occurrences.of(.faultOther).after(index: reload).filter { $0.reason == .noListener }
-    let own = program == .proxy ? [tracks.proxies.stops[...], failedStarts[...]] : []
-    return lastFinalEnd(own.flatMap { $0.filter { $0[.frontend] == nil }.lastOfEachProgram }) { _ in true }
-      ?? lastFinalEnd(log.lastExits) { entrance(endedBy: $0) == program }
-  }
-
-  /// Whether a proxy or a pooler that ended is the only one of its Compose project, whose log has all services.
-  func isOnly(_ program: ComponentRole, endedBy end: Occurrence) -> Bool {
-    guard let log = onlyLog(of: program), self.log.sources[log]?.isOfCompose == true else { return false }
-    return end.source == log || end[.name]?.isContainer(ofSource: self.log.name(of: log)) == true
-  }
-
-  /// The log of the only proxy or pooler; nil if there are several, or none.
-  func onlyLog(of program: ComponentRole) -> SourceID? {
-    let named = log.sources.indices.filter { ComponentRole(entranceNamed: log.sources[$0].name) == program }
-    let writers = Set(log.chronology.events.lazy.filter { $0.event.role == program }.map(\.event.source))
-    return writers.union(named.map { SourceID($0) }).only
-  }
-
-  /// The last of some ends that nothing followed: no start, no further line and no client that works.
-  private func lastFinalEnd(_ ends: [Occurrence], where isEntrance: (Occurrence) -> Bool) -> Occurrence? {
-    guard !log.occurrences.contains(.runtimeStoppingAll) else { return nil }
-    return ends.last { end in
-      !hasClientSucceeded(after: end) && !isHeard(after: end) && isEntrance(end) && !isStarted(after: end)
-    }
+    tracks.routes.stops(of: program).last { $0.kind == .exit && $0.window.to == nil && !$0.isSpareLoss }?.by
   }
 
   /// Whether a proxy or a pooler ended, also in a container whose name does not tell; nil for other programs.
-  public func entrance(endedBy end: Occurrence) -> ComponentRole? {
-    if end.event.unit != nil, end.isOfOtherService { return nil }
-    if let role = end.entrance { return role }
-    guard end.member == nil, let source = log.sourcesByName[end[.name]]?.first else { return nil }
-    if tracks.proxies.undated.source?.index == source { return .proxy }
-    return log.firstRoles[source].flatMap { [.proxy, .pooler].contains($0) ? $0 : nil }
-  }
+  public func entrance(endedBy end: Occurrence) -> ComponentRole? { log.topology.entrance(of: end)?.role }
 
   /// The last end of a proxy's or a pooler's container or service in a time.
   public func exit(of program: ComponentRole, in window: Window) -> Occurrence? {
-    self.log.occurrences.of(.runtimeExited, in: window).last { entrance(endedBy: $0) == program }
+    let spares = Set(
+      tracks.routes.stops(of: program).filter { $0.isParallel && $0.blocking == nil && $0.window.overlaps(window) }.map(
+        \.entrance
+      )
+    )
+    return self.log.occurrences.of(.runtimeExited, in: window).last { exit in
+      log.topology.entrance(of: exit).map { $0.role == program && !spares.contains($0) } ?? false
+    }
   }
 
-  /// The log in which a proxy last showed its work.
+  /// The log of the proxy that has no server for writes, that failing clients use, or that last showed its work.
   public var proxySource: SourceID? {
-    log.occurrences.last(.proxyServerUp, .proxyServerDown)?.source ?? tracks.proxies.undated.source
+    let empty: Occurrence? = tracks.routes.withoutServer.last.flatMap { $0.window.to == nil ? $0.by : nil }
+    return empty?.source ?? usedProxy?.sources.first ?? log.occurrences.last(.proxyServerUp, .proxyServerDown)?.source
+      ?? tracks.proxies.undated.source
+  }
+
+  /// Of several proxies, the only one that the failures of clients and poolers name.
+  private var usedProxy: Entrance? {
+    let proxies: [Entrance] = log.topology.own(.proxy)
+    guard proxies.count > 1 else { return nil }
+    let writers = tracks.clients.outsiders.clients.values.filter { $0.use != .reads }
+    let named = Set(writers.flatMap(\.route.parts).map(\.name) + log.topology.own(.pooler).flatMap(\.leadsTo))
+    return proxies.filter { named.contains($0.id.name) }.only
   }
 
   public var poolerSource: SourceID? {
@@ -115,7 +93,7 @@ extension Conditions {
   /// The last command that stopped a pooler's traffic, if nothing let it go on.
   public var openPause: Occurrence? { tracks.poolerPauses.last(where: isOpen)?.line }
 
-  func isOpen(_ pause: PoolerPause) -> Bool { pause.end == nil && !hasClientSucceeded(after: pause.line) }
+  func isOpen(_ pause: PoolerPause) -> Bool { pause.end == nil && !log.hasClientSucceeded(after: pause.line) }
 
   func pause(begunBy line: Occurrence) -> PoolerPause? {
     tracks.poolerPauses[tracks.poolerPauses.partitioningIndex { $0.line.index >= line.index }...].first
@@ -131,45 +109,6 @@ extension Conditions {
   /// The line that shows the end of a pooler's pause.
   public func end(ofPause line: Occurrence) -> Occurrence? { pause(begunBy: line)?.end }
 
-  /// Whether a client has succeeded well after a line; a request that began earlier may end a moment after the line.
-  private func hasClientSucceeded(after line: Occurrence) -> Bool {
-    guard let success = log.occurrences.last(.clientWriteSucceeded, .clientReadSucceeded) else { return false }
-    return success.at.seconds(since: line.at) >= Slack.step
-  }
-
-  /// Whether a program of the same kind began after an end; it may have nothing to log for a long time then.
-  private func isStarted(after end: Occurrence) -> Bool {
-    let start: EventKind = entrance(endedBy: end) == .proxy ? .proxyStarting : .poolerStarting
-    return log.occurrences.of(start, .runtimeStateChanged).after(index: end.index).contains { line in
-      line.kind == start || (line[.name] == end[.name] && [.starting, .started, .healthy].contains(line.state))
-    }
-  }
-
   /// Whether the program that a line is about has logged anything later.
-  public func isHeard(after line: Occurrence) -> Bool {
-    let name = line[.name] ?? log.name(of: line.source)
-    return log.sourcesByName[name, default: []].contains { index in
-      if let last = tracks.coverage.times(of: SourceID(index)).last, last > line.at + Slack.stamp { return true }
-      return line.kind == .runtimeExited && hasLineWithoutTime(in: SourceID(index), after: line)
-    }
-  }
-
-  /// Whether a container has logged a line without a timestamp after Compose reported its exit in the same input.
-  private func hasLineWithoutTime(in source: SourceID, after exit: Occurrence) -> Bool {
-    guard log.sources[source]?.input == log.sources[exit.source]?.input else { return false }
-    return log.lastUnstampedArrivals[source].map { $0 > exit.arrival } ?? false
-  }
-}
-
-extension Occurrence {
-  /// Whether a proxy or a pooler ended, as far as the line or a container's name tells; nil for other programs.
-  fileprivate var entrance: ComponentRole? {
-    role == .proxy ? .proxy : ComponentRole(entranceNamed: self[.name] ?? "")
-  }
-}
-
-extension [Occurrence] {
-  var lastOfEachProgram: [Occurrence] {
-    reversed().uniqued { [$0.source: [$0[.name], $0.event.unit]] }.reversed()
-  }
+  public func isHeard(after line: Occurrence) -> Bool { tracks.coverage.isHeard(after: line, in: log) }
 }

@@ -45,14 +45,21 @@ extension Conditions {
 
   /// The failed attempts of the only pooler since it last reached a server, if they go on in all of its pools.
   var attemptsOfStrandedPooler: [Occurrence]? {
-    guard tracks.poolers.sources.count == 1, poolerWithoutServer ?? unresolvedServer != nil else { return nil }
+    guard tracks.poolers.sources.count == 1, !mayPoolerBeIdle, poolerWithoutServer ?? unresolvedServer != nil else {
+      return nil
+    }
     let lookups = log.occurrences.of(.faultNameUnresolved, in: recently).filter { $0.role == .pooler }
     let reached = tracks.poolers.failedAttempts.last(where: \.hadLoggedIn)?.by.index ?? -1
     let attempts = tracks.poolers.failedAttempts.within(recently).map(\.by) + lookups
     let failures = attempts.filter { $0.index >= reached }.sorted { $0.index < $1.index }
-    let failing = Set(failures.compactMap { $0[.database] }.filter { !ProxyHistory.isForReads($0) })
+    let failing = Set(failures.compactMap { $0[.database] }.filter { ServiceName($0).use != .reads })
     let used = Set(tracks.poolers.serverConnected.compactMap { $0[.database] })
     return !used.isEmpty && used.isSubset(of: failing) ? lastRun(of: failures) : nil
+  }
+
+  /// Whether a pooler sends no client away, and clients have another proxy that they can use without it.
+  private var mayPoolerBeIdle: Bool {
+    log.topology.own(.proxy).count > 1 && tracks.poolers.clientsFailed.within(recently).isEmpty
   }
 
   /// The failures since the last pause in them, and since a client's last write.
@@ -79,7 +86,7 @@ extension Conditions {
   /// The sessions for writes that got no server since the last one that did, if that goes on.
   var sessionsRefusedByProxy: [Occurrence]? {
     let sessions = log.occurrences.of(.proxySessionEnded, in: recently)
-    let refused = sessions.filter { $0.reason != nil && !tracks.proxies.isForeign($0) }
+    let refused = sessions.filter { $0.reason != nil }
     let failed = Dictionary(grouping: refused) { $0[.backend] }
     let leader = tracks.leadership.terms.last?.member
     let served = failed.isEmpty ? [] : sessions.filter(\.isServed)
@@ -88,9 +95,7 @@ extension Conditions {
     let byLeader = served.filter { leader != nil && $0[.server].flatMap(log.directory.canonical) == leader }
     let lastByLeader = byLeader.map(\.sessionStart).max()
     let unserved = failed.flatMap { backend, failures -> [Occurrence] in
-      guard let backend, !ProxyHistory.isForReads(backend), !tracks.proxies.readBackends.contains(backend) else {
-        return []
-      }
+      guard let backend, !log.topology.servesReads(backend) else { return [] }
       let latest = [lastServed[backend], lastByLeader].compactMap(\.self).max()
       return failures.filter { failure in latest.map { failure.sessionStart >= $0 } ?? true }
     }.sorted { $0.index < $1.index }

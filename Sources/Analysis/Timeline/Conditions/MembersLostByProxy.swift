@@ -10,7 +10,7 @@ extension Conditions {
   private func isDownForReads(_ member: String, in node: String) -> Bool {
     let changes = tracks.proxies.transitions.filter { $0.member == member && log.name(of: $0.by.source) == node }
     guard let last = changes.last, !last.isUp, last.by[.status]?.hasPrefix("Layer4") == true,
-      changes.last(where: { tracks.proxies.readBackends.contains($0.backend) })?.isUp == false,
+      changes.last(where: { !$0.isForWrites })?.isUp == false,
       tracks.proxies.starts.after(index: last.by.index).isEmpty,
       let back = tracks.agents[member]?.firstRound(after: last.at), back.statedRole == .replica
     else { return false }

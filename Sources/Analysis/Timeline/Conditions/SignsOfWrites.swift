@@ -21,7 +21,7 @@ extension Conditions {
   var isStarting: Bool { tracks.startup?.contains(log.lastAt) == true }
 
   /// Whether a proxy has no server for writes.
-  var isWithoutRoute: Bool { tracks.proxies.withoutServer.last.map { $0.window.to == nil } ?? false }
+  var isWithoutRoute: Bool { tracks.routes.withoutServer.last.map { $0.window.to == nil } ?? false }
 
   /// A recent write of a client that still logs; a write on the old primary proves nothing about the new one.
   private var writingClient: StateSpan<Writes>? {

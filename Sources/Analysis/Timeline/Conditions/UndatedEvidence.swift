@@ -4,8 +4,7 @@ import Model
 extension Conditions {
   package var undatedLandmarks: UndatedLandmarks {
     let routes = tracks.proxies.undated
-    let restarts = routes.source.flatMap { onlyLog(of: .proxy) == $0 ? routes.restarts : nil } ?? []
-    return UndatedLandmarks(losses: routes.losses.map(undatedEvidence), restarts: restarts.map(undatedEvidence))
+    return UndatedLandmarks(losses: routes.losses.map(undatedEvidence), restarts: routes.restarts.map(undatedEvidence))
   }
 
   /// Only for the list of events.

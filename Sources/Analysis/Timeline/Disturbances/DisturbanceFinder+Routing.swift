@@ -4,7 +4,7 @@ import Model
 /// Trouble of proxies and poolers.
 extension DisturbanceFinder {
   func routing() -> [Disturbance] {
-    tracks.proxies.withoutServer.compactMap { span in
+    tracks.routes.withoutServer.compactMap { span in
       // A proxy has no server until its first checks after a start; that is no outage, unless a client had got through.
       let awaitsFirstChecks = tracks.proxies.starts.contains { start in
         let age = span.window.from.seconds(since: start.at)
@@ -34,95 +34,26 @@ extension DisturbanceFinder {
   private func isFirstStart(_ start: Occurrence) -> Bool {
     let before = start.at - Slack.stamp
     let check = occurrences.last(.proxyServerUp, .proxyServerDown, in: .upTo(before))
-    return lastLogTime(of: start.source, before: before) == nil && check?.source != start.source
+    return tracks.coverage.lastTime(of: start.source, before: before) == nil && check?.source != start.source
   }
 
-  /// Starts of a proxy that had been running before.
-  func proxyRestarts() -> [Disturbance] {
-    var result: [Disturbance] = []
-    let startsAndEnds = occurrences.of(.proxyStarting, .proxyStopping, .runtimeExited)
-    let bySource = Dictionary(grouping: occurrences.of(.proxyStarting, .proxyStopping, .proxyWorkerDied), by: \.source)
-    let newProcesses = Set(bySource.values.flatMap { ProxyStarts.restarts(among: $0.map(\.event)) }.map(\.arrival))
-    let onlyProxy = newProcesses.isEmpty ? nil : conditions.onlyLog(of: .proxy)
-    var runs: [SourceID: Instant] = [:]
-    for start in tracks.proxies.starts {
-      let lastLine = lastLogTime(of: start.source, before: start.at - Slack.burst)
-      let run = runs[start.source]
-      if run.map({ start.at > $0 + Slack.burst }) ?? true { runs[start.source] = start.at }
-      let isNewProcess = newProcesses.contains(start.arrival)
-      let before = lastLine ?? untimedEnd(before: start, among: startsAndEnds)
-      guard let earlier = before ?? (isNewProcess ? start.at : nil) else { continue }
-      if let last = result.last, last.window.widened(bySeconds: Slack.report).contains(start.at) { continue }
-      let stops = tracks.proxies.stops.filter { stop in
-        guard stop.source == start.source, stop.at >= (run ?? stop.at) else { return false }
-        return stop.at <= start.at && start.at.seconds(since: stop.at) < RuntimeTime.restartDelay
-      }
-      let exit = occurrences.last(.runtimeExited, in: Window(from: earlier, to: start.at)).flatMap {
-        $0[.name]?.isContainer(ofSource: log.name(of: start.source)) == true ? $0 : nil
-      }
-      // A reload stops only single listeners of the old worker, while a real stop ends the whole process.
-      let hasEnded = stops.contains { $0[.frontend] == nil } || exit != nil
-      let areClientsHurt = hurtsClients(from: stops.first?.at ?? earlier, to: start.at)
-      let isRestart = hasEnded || (isNewProcess && start.source == onlyProxy)
-      guard areClientsHurt ?? isRestart else { continue }
-      let moment = Window(from: start.at, to: start.at)
-      let lastWrite = tracks.clients.outages.of(.write, overlapping: moment).first?.lastGood?.at
-      // A proxy that is killed logs nothing, so without a client only its new start has a time.
-      let missed = missedTakeover(before: start, since: earlier)
-      let unlogged = areClientsHurt == nil ? missed ?? start.at : max(earlier, lastWrite ?? earlier)
-      let from = [stops.last?.at, exit?.at].compactMap { $0 }.min() ?? unlogged
-      result.append(Disturbance(.proxyRestart, in: Window(from: from, to: start.at), by: [stops.last, start]))
+  /// The stops of proxies and poolers, as far as they left writes no way.
+  func entranceStops() -> [Disturbance] {
+    tracks.routes.closures.compactMap { stop in
+      guard stop.backend == nil, let window = stop.blocking else { return nil }
+      guard stop.entrance.role == .pooler else { return Disturbance(.proxyRestart, in: window, by: stop.evidence) }
+      return stop.kind == .exit || isOnWayOfWrites(stop) ? Disturbance(.poolerDown, in: window, by: stop.evidence) : nil
     }
-    return result
   }
 
-  /// A takeover after which a proxy that usually logs all the time stayed silent until its start.
-  private func missedTakeover(before start: Occurrence, since lastLine: Instant) -> Instant? {
-    guard tracks.coverage.silences(of: start.source).contains(where: { $0.contains(start.at - Slack.step) })
-    else { return nil }
-    return leadership.terms.within(Window(from: lastLine, to: start.at)).last?.from
-  }
-
-  /// When a proxy without times ended before a start, if the lines of other programs around both date them.
-  private func untimedEnd(before start: Occurrence, among startsAndEnds: [Occurrence]) -> Instant? {
-    let container = log.name(of: start.source)
-    let previous = startsAndEnds.before(index: start.index).suffix(Self.mostEndsInBetween).last { line in
-      guard line.kind == .runtimeExited else { return line.source == start.source }
-      return line[.name]?.isContainer(ofSource: container) == true
-    }
-    guard let end = previous, end.kind != .proxyStarting else { return nil }
-    return start.at.seconds(since: end.at) <= Horizon.memory ? end.at : nil
-  }
-
-  /// Limits the search backwards, so that a flood of starts takes linear time.
-  private static let mostEndsInBetween = 64
-
-  /// Whether clients' writes stopped around a span; nil without client lines.
-  private func hurtsClients(from start: Instant, to end: Instant) -> Bool? {
-    let span = Window(from: max(start, end - RuntimeTime.restartDelay) - Slack.client, to: end + ClientTime.timeout)
-    guard tracks.clients.hasLines(in: span) else { return nil }
-    if !tracks.clients.outages.of(.write, overlapping: span).isEmpty { return true }
-    let moment = Window(from: end, to: end)
-    return tracks.clients.unprovenPauses.of(.write, overlapping: span).contains { $0.mayBelong(to: moment) }
-  }
-
-  private func lastLogTime(of source: SourceID, before instant: Instant) -> Instant? {
-    let sightings = tracks.coverage.times(of: source)
-    return sightings[..<sightings.partitioningIndex { $0 >= instant }].last
-  }
-
-  func poolerDowns() -> [Disturbance] {
-    tracks.poolers.downs.filter { down in
-      // A pooler in a member's container ends with that container.
-      let host = log.directory.member(ofSource: down.by.source)
-      if let host, occurrences.contains(.runtimeExited, member: host, in: down.window) { return false }
-      guard let member = tracks.poolers.members[down.by.source] else { return !startsWithMember(down.by) }
-      let around = down.window.widened(bySeconds: Slack.report)
-      let isOnLeader = [down.window.from, down.window.to ?? log.lastAt].allSatisfy {
-        leadership.leader(at: $0) == member
-      }
-      return isOnLeader && !occurrences.contains(.serverStarting, member: member, in: around)
-    }.map { Disturbance(.poolerDown, in: $0.window, by: [$0.by]) }
+  /// A pooler in a member's container ends with that container, and carries writes only while the member leads.
+  private func isOnWayOfWrites(_ stop: RouteClosure) -> Bool {
+    let host = log.directory.member(ofSource: stop.by.source)
+    if let host, occurrences.contains(.runtimeExited, member: host, in: stop.window) { return false }
+    guard let member = tracks.poolers.members[stop.by.source] else { return !startsWithMember(stop.by) }
+    let around = stop.window.widened(bySeconds: Slack.report)
+    let isOnLeader = [stop.window.from, stop.window.to ?? log.lastAt].allSatisfy { leadership.leader(at: $0) == member }
+    return isOnLeader && !occurrences.contains(.serverStarting, member: member, in: around)
   }
 
   /// In a stream without names, a pooler that starts together with a server is taken for that member's own.
@@ -130,16 +61,6 @@ extension DisturbanceFinder {
     let soon = Window(from: line.at, to: line.at + Slack.report)
     return line.kind == .poolerStarting && log.directory.members.contains(where: log.directory.isMixed)
       && occurrences.of(.serverStarting, in: soon).contains { $0.source == line.source }
-  }
-
-  /// A proxy or a pooler that ended for good, if clients failed afterwards or have no other one to use.
-  func lostEntrances() -> [Disturbance] {
-    [ComponentRole.pooler, .proxy].compactMap { program in
-      guard let end = conditions.lostEntrance(program),
-        hurtsClients(from: end.at, to: log.lastAt) ?? conditions.isOnly(program, endedBy: end)
-      else { return nil }
-      return Disturbance(program == .proxy ? .proxyRestart : .poolerDown, in: Window(from: end.at, to: nil), by: [end])
-    }
   }
 
   /// A pooler that rejects many clients in a short time, other than for a wrong password or database name.

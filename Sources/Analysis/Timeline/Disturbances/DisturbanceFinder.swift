@@ -16,7 +16,7 @@ struct DisturbanceFinder: ReadsConditions {
       + primaryInterruptions(besides: changes) + unseenInterruptions() + silentLeader() + stalledServers()
       + leadersWithoutStore() + strayPrimaries() + recreations()
       + replicaTroubles() + upstreamComplaints()
-      + routing() + proxyRestarts() + poolerDowns() + lostEntrances()
+      + routing() + entranceStops()
       + shortages(.connectionsExhausted, of: conditions.lackOfConnections())
       + shortages(.diskFull, of: occurrences.of(.faultDiskFull).filter { !mayBeForeign($0) })
       + shortages(.transactionIDsExhausted, of: conditions.wraparounds)

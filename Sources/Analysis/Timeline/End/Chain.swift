@@ -48,7 +48,7 @@ package struct ChainReader {
     }
     storeStates = states.merging(earlier?.storeStates ?? [:]) { own, _ in own }
     (self.observations, self.writes, self.end, self.cluster) = (observations, writes, end, cluster)
-    self.programs = programs.filter { !observations.log.foreignServices.contains(observations.log.name(of: $0.source)) }
+    self.programs = programs.filter { !observations.log.leftOutSources.contains($0.source) }
   }
 
   package var chain: Chain {
@@ -78,14 +78,15 @@ package struct ChainReader {
 
   private var pooler: Chain.ChainPart? {
     let poolers = observations.tracks.poolers
-    let isDown = poolers.downs.contains { $0.window.to == nil && poolers.members[$0.by.source] == nil }
+    let isDown = observations.tracks.routes.stoppedPooler.map { poolers.members[$0.by.source] == nil } ?? false
     let refuses = conditions.poolerRefusal != nil || conditions.poolerWithoutServer != nil
     return part(.pooler, .pooler, isBroken: isDown || refuses || conditions.openPause != nil, isBack: false)
   }
 
   private var proxy: Chain.ChainPart? {
     let proxies = observations.tracks.proxies
-    let isClosed = proxies.withoutServer.contains { $0.window.to == nil } || conditions.proxyRefusal != nil
+    let isClosed =
+      observations.tracks.routes.withoutServer.contains { $0.window.to == nil } || conditions.proxyRefusal != nil
     let outage = writes.outages.last.flatMap { $0.window.to == nil ? $0.window : nil }
     let leader = end.members.first { $0.part == .leader }?.name
     let last = outage.flatMap { proxies.transitions.within($0).last { proxies.isForWrites($0, to: leader ?? "") } }

@@ -10,7 +10,7 @@ struct ClusterReader: ReadsConditions {
 
   func cluster() -> Cluster {
     let identity = log.occurrences.last(.clusterListed)
-    return Cluster(
+    var cluster = Cluster(
       name: tracks.scope ?? log.configuration.scope,
       systemIdentifier: identity?[.systemID],
       dcs: store ?? tracks.store.nameByAgents ?? tracks.store.nameByLosses,
@@ -20,6 +20,18 @@ struct ClusterReader: ReadsConditions {
       timelineAtStart: timelineAtStart,
       timelineAtEnd: timelineAtEnd
     )
+    cluster.parts = tracks.clients.outsiders.parts + log.topology.parts.map(withState)
+    return cluster
+  }
+
+  private func withState(_ part: SitePart) -> SitePart {
+    guard part.placement == .own, part.kind == .proxy || part.kind == .pooler else { return part }
+    var known: SitePart = part
+    known.lost = tracks.routes.closures.contains { closure in
+      closure.window.to == nil && !closure.isIdle && closure.entrance.name == part.name
+        && (closure.entrance.role == .proxy) == (part.kind == .proxy)
+    }
+    return known
   }
 
   private var primaryAtEnd: String? {

@@ -10,10 +10,13 @@ extension Observations {
     func broken(_ link: Link, _ value: String) -> [Span] {
       writes.breaks.filter { $0.link == link }.flatMap { spans(value, in: $0.window, by: [$0.by], $0.basis) }
     }
-    let stops = tracks.poolers.downs.filter { tracks.poolers.members[$0.by.source] == nil }.flatMap {
-      spans("down", in: $0.window, by: [$0.by], $0.by.kind == .poolerStopping ? .shown : .presumed(.silence))
+    let stops = tracks.routes.stops(of: .pooler).flatMap { stop -> [Span] in
+      guard stop.kind == .stop, let window = stop.blocking, tracks.poolers.members[stop.by.source] == nil else {
+        return []
+      }
+      return spans("down", in: window, by: [stop.by], stop.by.kind == .poolerStopping ? .shown : .presumed(.silence))
     }
-    let closed = tracks.proxies.withoutServer.flatMap { spans("no_server", in: $0.window, by: [$0.by]) }
+    let closed = tracks.routes.withoutServer.flatMap { spans("no_server", in: $0.window, by: [$0.by]) }
     let lock = tracks.manager.hasLock ? tracks.lock : nil
     let holders = spans(of: lock, but: .held(by: Unnamed.successor), named: \.holder)
     let withoutQuorum = tracks.store.withoutQuorum.flatMap { span in
@@ -31,8 +34,27 @@ extension Observations {
     }
     return ClusterTimeline(
       name: name,
-      lanes: ofCluster + ofDCS + log.directory.members.flatMap { lanes(of: $0, doWritesWork: writes.atEnd == .work) }
+      lanes: ofCluster + lanesOfProxies + ofDCS
+        + log.directory.members.flatMap { lanes(of: $0, doWritesWork: writes.atEnd == .work) }
     )
+  }
+
+  /// Each of several proxies, with the times in which it was stopped or had no server for writes.
+  private var lanesOfProxies: [Lane] {
+    let proxies: [Entrance] = log.topology.own(.proxy)
+    guard proxies.count > 1, log.lastAt.isDated else { return [] }
+    return proxies.map { proxy in
+      let own: [RouteClosure] = tracks.routes.closures.filter { $0.entrance == proxy.id && !$0.isIdle }
+      let stops: [Span] = own.filter { $0.backend == nil }.flatMap { spans("down", in: $0.window, by: $0.evidence) }
+      let empty: [Span] = own.filter { $0.backend != nil }.flatMap {
+        spans("no_server", in: $0.window, by: $0.evidence)
+      }
+      // A proxy logs nothing while nothing changes.
+      let lines: [Occurrence] = proxy.sources.compactMap { log.edges(of: $0).first }
+      let since: Instant = lines.first.flatMap { $0.kind == .proxyStarting ? $0.at : nil } ?? log.firstAt
+      let running: [Span] = spans("running", in: Window(from: since, to: nil), by: lines, .presumed(.lastLine))
+      return Lane(.proxy, of: proxy.id.name, stops.over(empty).over(running))
+    }
   }
 
   private func lanes(of member: String, doWritesWork: Bool) -> [Lane] {

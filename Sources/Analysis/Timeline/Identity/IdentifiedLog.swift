@@ -12,6 +12,9 @@ public final class IdentifiedLog: Sendable {
   let contents: [SourceContent]
   let chronology: Chronology
   public let directory: MemberDirectory
+  public let topology: Topology
+  /// The sources of foreign and unplaced parts.
+  package let leftOutSources: Set<SourceID>
   let occurrences: Occurrences
   /// The lines that change no state; their positions are not comparable with those of `occurrences`.
   let remarks: [Occurrence]
@@ -27,49 +30,34 @@ public final class IdentifiedLog: Sendable {
   public let lastAt: Instant
   /// For each source, the role of the first program that logs in it.
   let firstRoles: [ComponentRole?]
-  /// The last exit of each container or unit; the program has been restarted after any earlier one.
-  let lastExits: [Occurrence]
   /// For each proxy or client, the arrival number of its last undated line, not counting lines about its own exit.
   let lastUnstampedArrivals: [SourceID: Int]
   /// Where the members run, as given or as the log shows it.
   public let origin: Origin
-  /// The containers or hosts whose lines were left out as those of other services.
-  public let foreignServices: [String]
 
   /// `observe` runs all stages on a log without its unknown clients, whose lines are then compared with the result.
-  init(
-    _ chronology: Chronology,
-    sources: [Source],
-    origin: Origin,
-    configured: [ConfiguredCluster],
-    observe: (Chronology) -> Observations
-  ) {
-    var chronology = chronology
+  init(_ own: OwnLines, origin: Origin, observe: (OwnLines) -> Observations) {
+    var chronology = own.chronology
+    let (sources, directory, topology) = (own.sources, own.directory, own.topology)
+    (self.directory, self.topology, leftOutSources) = (directory, topology, own.leftOut)
     let remarks = chronology.events.indices.filter { chronology.events[$0].event.kind == .remark }.map {
       chronology.events[$0]
     }
     if !remarks.isEmpty { chronology.events.removeAll { $0.event.kind == .remark } }
-    SupervisedPrograms.removeOthers(from: &chronology.events)
     PoolerPause.removeRefused(from: &chronology.events)
     ProxyStarts.removeFailed(from: &chronology.events)
-    var events: [TimedEvent]
-    (events, foreignServices) = ForeignServices.removed(from: chronology.events, sources: sources)
+    var events: [TimedEvent] = chronology.events
     let undatedAttempts = events.filter { !$0.isPlaced && $0.event.kind.isOfClient }
-    let outsiders = ClientSources(judging: &events, sources: sources, besides: foreignServices) { [chronology] own in
-      var without = chronology
-      without.events = own
-      return observe(without)
-    }
+    let outsiders = ClientSources(judging: &events, sources: sources, topology: topology) { observe(own.keeping($0)) }
     let contents = SourceContent.all(in: events, sources: sources)
     files = LineFiles(sources: sources, events: chronology.events + remarks)
-    directory = MemberDirectory(events: events, contents: contents, sources: sources, configured: configured)
     configuration = directory.configuration
-    self.remarks = Self.placed(remarks, sources: sources, besides: foreignServices, directory)
+    self.remarks = Self.placed(remarks, directory)
     TableOrder.sort(&events, directory)
     ExitTimes.followLastLines(in: &events, directory)
-    let changes = RouteChanges(in: events)
+    let changes = RouteChanges(in: events, topology: topology)
     changes.removeUndatedPromotions(from: &events)
-    let routes = UndatedRoutes(events, directory: directory)
+    let routes = UndatedRoutes(events, directory: directory, topology: topology)
     func isPast(_ line: TimedEvent) -> Bool {
       !line.isPlaced && line.event.role == .proxy && !routes.holdingAtEnd.contains(line.event.arrival)
     }
@@ -84,14 +72,14 @@ public final class IdentifiedLog: Sendable {
     // Without a cluster's log, a client's lines are all that there is, and stay among the events.
     let hasCluster = !directory.members.isEmpty || routes.source != nil
     undated = UndatedLines(pastChecks + (hasCluster ? pastAttempts : []), listedAt: lastAt)
-    UndatedLines.moveFinalProxyLines(in: &events, to: lastAt)
+    UndatedLines.moveFinalProxyLines(in: &events, to: lastAt, topology: topology)
     let occurrences = Occurrences(events, directory: directory)
     (self.sources, self.chronology, self.occurrences, firstAt) = (sources, chronology, occurrences, first)
     sourcesByName = Dictionary(grouping: sources.indices) { sources[$0].name }
     // A Kubernetes operator often runs in another namespace, so only the members' sources give the origin.
-    let own = zip(sources, contents).filter { $1.hasServerLines || $1.hasAgentLines }.map(\.0)
-    var origin = own.firstNonNil(\.origin) ?? origin
-    origin[.namespace] = origin[.namespace] ?? Self.namespace(in: occurrences, own.compactMap(\.viewer))
+    let nodes = zip(sources, contents).filter { $1.hasServerLines || $1.hasAgentLines }.map(\.0)
+    var origin = nodes.firstNonNil(\.origin) ?? origin
+    origin[.namespace] = origin[.namespace] ?? Self.namespace(in: occurrences, nodes.compactMap(\.viewer))
     origin.isPodman = sources.contains(where: \.isOfPodman)
     self.origin = origin
 
@@ -101,20 +89,14 @@ public final class IdentifiedLog: Sendable {
       if line.role != .runtime { roles[line.source.index] = line.role }
     }
     firstRoles = roles
-    lastExits = occurrences.of(.runtimeExited).lastOfEachProgram
-    lastUnstampedArrivals = lastExits.isEmpty ? [:] : Self.lastUnstampedArrivals(in: chronology.events)
+    lastUnstampedArrivals =
+      occurrences.contains(.runtimeExited) ? Self.lastUnstampedArrivals(in: chronology.events) : [:]
   }
 
-  /// The remarks with their members, without those of foreign services.
-  private static func placed(
-    _ remarks: [TimedEvent],
-    sources: [Source],
-    besides foreign: [String],
-    _ directory: MemberDirectory
-  ) -> [Occurrence] {
-    let own = remarks.filter { !foreign.contains(sources[$0.event.source]?.name ?? "") }
-    let log = OccurrenceLog(own, members: own.map { directory.member(on: $0.event) })
-    return own.indices.map { Occurrence($0, in: log) }
+  /// The remarks with their members.
+  private static func placed(_ remarks: [TimedEvent], _ directory: MemberDirectory) -> [Occurrence] {
+    let log = OccurrenceLog(remarks, members: remarks.map { directory.member(on: $0.event) })
+    return remarks.indices.map { Occurrence($0, in: log) }
   }
 
   private static func lastUnstampedArrivals(in events: [TimedEvent]) -> [SourceID: Int] {

@@ -38,7 +38,6 @@ public struct MemberDirectory: Sendable {
     addMentionedMembers(in: events)
     adopt(configured, hasAgentNames: contents.contains { !$0.names.isEmpty })
     if !contents.contains(where: \.hasAgentLines) { addUpstreams(in: events) }
-    addProxiedServers(in: events)
     collectAliases(from: events)
     copiedRuns = CopiedRuns(events, contents: contents, owner: member(ofSource:))
   }
@@ -56,7 +55,7 @@ public struct MemberDirectory: Sendable {
       return hosts.isEmpty ? member(ofSource: event.source) : hosts.only.flatMap { canonical($0.name) }
     case .runtime:
       // A line of systemd or of the kernel belongs to the node in whose log it is, unless it is about another program.
-      let isOwn = event.unit.map(Self.mayRunServer) ?? true
+      let isOwn = event.unit.map { ServiceName($0).mayRunServer } ?? true
       return event[.name].flatMap { canonicalContainer($0) } ?? (isOwn ? member(ofSource: event.source) : nil)
     case .operation:
       return event[.member].flatMap { canonical($0) }
@@ -75,18 +74,6 @@ public struct MemberDirectory: Sendable {
   func isWriterGuessed(of event: Event) -> Bool {
     sources[event.source]?.isNamedByPrefix == false && shared[event.source]?.isMixed != true
       || event.stamp == nil && member(on: event) == nil
-  }
-
-  /// Parts of the names of units whose end may be that of a server or of its agent.
-  private static let serverUnits = [
-    "patroni", "postgres", "pgsql", "pg-", "pg1", "-main", "edb-as", "spilo", "repmgr", "autofailover", "docker",
-    "container",
-  ]
-
-  static func mayRunServer(_ unit: String) -> Bool {
-    // What follows the at sign is the name of an instance.
-    let name = String(unit.lowercased().prefix { $0 != "@" })
-    return serverUnits.contains(where: name.includes) && !["exporter", "backup"].contains(where: name.includes)
   }
 
   /// The member that has this name or alias.
@@ -345,65 +332,49 @@ extension MemberDirectory {
     }
   }
 
-  /// Servers in a proxy's write backends are members if the proxy uses the cluster's names, or if there are no other
-  /// lines.
-  private mutating func addProxiedServers(in events: [TimedEvent]) {
-    let lines = events.of([.proxyServerUp, .proxyServerDown])
-    let writeBackends = Set(lines.compactMap { $0[.backend] }).filter { !ProxyHistory.isForReads($0) }
-    let servers = lines.compactMap { line -> (backend: String, name: String)? in
-      guard let backend = line[.backend], writeBackends.contains(backend) else { return nil }
-      return line[.server].map { (backend, $0) }
-    }
-    // The proxy may serve other programs as well.
-    let own = Set(servers.filter { members.contains($0.name) }.map(\.backend))
-    let isAlone = members.isEmpty
-    for (backend, name) in servers where canonical(name) == nil {
-      if isAlone ? !ProxyHistory.isOfOtherProgram(backend, server: name) : own.contains(backend) { add(name) }
+  private mutating func collectAliases(from events: [TimedEvent]) {
+    let naming: [EventKind] = [.candidatePeerAnswered, .candidatePeerUnreachable, .clusterMemberListed]
+    for event in events.of(naming + [.replicationConnectFailed]) {
+      let (name, alias): (Field, Field) = event.kind == .replicationConnectFailed ? (.host, .address) : (.member, .host)
+      if let member = event[name].flatMap({ canonical($0) }), let other = event[alias] { add(alias: other, of: member) }
     }
   }
 
-  private mutating func collectAliases(from events: [TimedEvent]) {
-    let naming: [EventKind] = [.candidatePeerAnswered, .candidatePeerUnreachable, .clusterMemberListed]
-    let numbered = membersByNumber(in: events)
-    for event in events.of(naming + [.replicationConnectFailed, .proxyServerUp, .proxyServerDown]) {
-      switch event.kind {
-      case .replicationConnectFailed:
-        if let member = event[.host].flatMap({ canonical($0) }), let address = event[.address] {
-          add(alias: address, of: member)
-        }
-      case .proxyServerUp, .proxyServerDown:
-        guard let backend = event[.backend], let server = event[.server] else { continue }
-        if let member = canonical(server) ?? memberNamed(within: server) ?? numbered["\(backend)/\(server)"] {
-          add(alias: "\(backend)/\(server)", of: member)
-          add(alias: server, of: member)
-        }
-      default:
-        if let member = event[.member].flatMap({ canonical($0) }), let host = event[.host] {
-          add(alias: host, of: member)
-        }
+  /// Learns the names that the cluster's own backends give to its members.
+  ///
+  /// A further server for writes is a member, too, if the proxy uses the members' own names or no other line has any.
+  mutating func addServers(of backends: [Backend]) {
+    let (isAlone, named) = (members.isEmpty, Set(members))
+    for backend in backends where ServiceName(backend.name).use != .reads {
+      let checked: [String] = backend.checks.compactMap { $0.event[.server] }.distinct
+      guard isAlone || checked.contains(where: named.contains) else { continue }
+      for server in checked { add(server) }
+    }
+    let servers: [String] = backends.flatMap(\.servers).distinct
+    let isByNumber: Bool = servers.allSatisfy { member(proxiedAs: $0) == nil } && areNumberedAlike(servers)
+    for backend in backends {
+      for server in backend.servers {
+        let numbered: String? = isByNumber ? members.first { Self.number($0) == Self.number(server) } : nil
+        guard let member = member(proxiedAs: server) ?? numbered else { continue }
+        add(alias: "\(backend.name)/\(server)", of: member)
+        add(alias: server, of: member)
       }
     }
   }
 
-  /// A backend whose servers have just the members' numbers, such as `db1` and `db2` beside `pg1` and `pg2`, is theirs.
-  private func membersByNumber(in events: [TimedEvent]) -> [String: String] {
-    let number = Self.number
-    let byNumber = Dictionary(grouping: members, by: number)
-    guard members.count > 1, byNumber.count == members.count, byNumber[nil] == nil else { return [:] }
-    let backends = Dictionary(grouping: events.of([.proxyServerUp, .proxyServerDown])) { $0[.backend] ?? "" }
-      .mapValues { Set($0.compactMap { $0[.server] }) }
-    // If any backend uses the members' own names, a backend with other names leads to another cluster.
-    guard backends.values.joined().allSatisfy({ (canonical($0) ?? memberNamed(within: $0)) == nil }) else { return [:] }
-    let own = backends.filter { backend, servers in
-      Set(servers.map(number)) == Set(byNumber.keys) && servers.count == members.count
-        && !servers.contains { ProxyHistory.isOfOtherProgram(backend, server: $0) }
-    }
-    guard let servers = Set(own.values).only else { return [:] }
-    var found: [String: String] = [:]
-    for (backend, server) in product(own.keys, servers) {
-      found["\(backend)/\(server)"] = byNumber[number(server)]?.first
-    }
-    return found
+  /// The member that a proxy knows by this name.
+  func member(proxiedAs server: String) -> String? { canonical(server) ?? memberNamed(within: server) }
+
+  /// The member that a proxy's line is about.
+  func member(checkedIn line: Event) -> String? {
+    line[.server].flatMap { canonical("\(line[.backend] ?? "")/\($0)") ?? canonical($0) }
+  }
+
+  /// Whether servers have just the members' numbers, such as `db1` and `db2` beside `pg1` and `pg2`.
+  func areNumberedAlike(_ servers: [String]) -> Bool {
+    let numbers = Set(members.map(Self.number))
+    return members.count > 1 && numbers.count == members.count && !numbers.contains(nil)
+      && servers.count == members.count && Set(servers.map(Self.number)) == numbers
   }
 
   /// The only member whose name is a part of a server's name, such as `pg-1` in `postgresql_pg-1_5432`.

@@ -28,7 +28,10 @@ extension IdentifiedLog {
       directory.canonical(host) == nil
     else { return nil }
     let isLogged = sources.contains { MemberPlace.service($0.name) == host || $0.name == host }
-    let role = ComponentRole(entranceNamed: host) ?? (isLogged ? .proxy : nil)
+    let part: SitePart? = topology.partsByHost[host]
+    guard part?.placement != .foreign else { return nil }
+    let role =
+      part.map { $0.kind == .pooler ? .pooler : .proxy } ?? ServiceName(host).entrance ?? (isLogged ? .proxy : nil)
     return role == program ? host : nil
   }
 
@@ -41,32 +44,6 @@ extension IdentifiedLog {
   }
 }
 
-extension ComponentRole {
-  init?(entranceNamed name: String) {
-    let name = name.lowercased()
-    guard ["haproxy", "pgbouncer", "pgpool", "odyssey", "pgcat"].contains(where: name.includes), !name.isNameOfCompanion
-    else { return nil }
-    self = name.includes("haproxy") ? .proxy : .pooler
-  }
-}
-
 extension String {
-  private static let companions: Set<Substring> = [
-    "backup", "snapshot", "defrag", "exporter", "init", "cleanup", "template", "ui",
-  ]
-
-  /// Whether a service is an auxiliary one that is named after another program, as `haproxy-exporter` is.
-  var isNameOfCompanion: Bool {
-    lowercased().split { !$0.isLetter }.contains(where: Self.companions.contains)
-  }
-
-  /// Compares bytes, which is many times faster than `contains`.
-  func includes(_ part: String) -> Bool {
-    var (whole, part) = (self, part)
-    return whole.withUTF8 { bytes in
-      part.withUTF8 { part in bytes.indices.contains { bytes[$0...].starts(with: part) } }
-    }
-  }
-
   fileprivate func after(_ words: String) -> Substring? { firstRange(of: words).map { self[$0.upperBound...] } }
 }

@@ -30,7 +30,7 @@ extension Silences {
   /// Whether a client has failed after a write, or its container has ended.
   private func isAccountedFor(after write: Event) -> Bool {
     let container = log.name(of: write.source)
-    let hasExited = log.lastExits.contains {
+    let hasExited = log.occurrences.of(.runtimeExited).contains {
       $0.arrival > write.arrival && $0[.name]?.isContainer(ofSource: container) == true
     }
     let failures = log.occurrences.of(.clientFailed, .clientWriteFailed, .clientConnectFailed)

@@ -112,7 +112,7 @@ struct LossWitnesses: ReadsSilences {
     let haveClientsFailed = failing.map {
       $0.firstGood == nil && abs($0.window.from.seconds(since: last.at)) < pace.overdue
     }
-    let vacancy = tracks.proxies.withoutServer.last?.window
+    let vacancy = tracks.routes.withoutServer.last?.window
     let hasProxyNoServer = vacancy.map { $0.to == nil && $0.from >= reportWindow.from } == true
     return isStreamBroken || hasProxyNoServer || haveClientsFailed == true
   }

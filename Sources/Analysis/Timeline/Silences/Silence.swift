@@ -122,7 +122,7 @@ extension Silences {
     guard last.statedRole == .replica,
       let check = tracks.proxies.transitions.after(last.at).last(where: { $0.member == member })
     else { return false }
-    return !check.isUp && tracks.proxies.readBackends.contains(check.backend) && !check.by.event.isAnsweredCheck
+    return !check.isUp && !check.isForWrites && !check.by.event.isAnsweredCheck
       && ![.maintenance, .drain].contains(check.by.reason)
   }
 

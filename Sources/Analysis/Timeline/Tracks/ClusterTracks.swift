@@ -22,6 +22,7 @@ public final class ClusterTracks: Sendable {
   public let clients: ClientHistory
   public let proxies: ProxyHistory
   public let poolers: PoolerHistory
+  package let routes: RouteTracks
   /// In time order.
   let poolerPauses: [PoolerPause]
   public let store: StoreHistory
@@ -39,13 +40,7 @@ public final class ClusterTracks: Sendable {
     let timing = coverage.timing
     (self.coverage, self.timing) = (coverage, timing)
     startup = Window(firstStartIn: occurrences, sources: sources)
-    proxies = ProxyHistory(
-      occurrences,
-      directory: directory,
-      timing: timing,
-      undated: log.undatedRoutes,
-      undatedChange: log.routeChanges.last
-    )
+    proxies = ProxyHistory(log)
     promotions = Promotion.all(in: occurrences, directory: directory)
     let witnesses = LeadWitnesses(occurrences, directory, proxies, timing, coverage.routine)
     leadership = Leadership(witnesses, promotions: promotions, from: log.firstAt)
@@ -66,7 +61,8 @@ public final class ClusterTracks: Sendable {
     replication = Self.each(directory) { ReplicationHistory(of: $0, in: occurrences, coverage: coverage) }
     let outsiders = log.outsiders
     clients = ClientHistory(occurrences, outsiders: outsiders, startup: startup, logEnd: log.lastAt, coverage: coverage)
-    poolers = PoolerHistory(occurrences, clients: clients, coverage: coverage, contents: contents, directory: directory)
+    poolers = PoolerHistory(occurrences, contents: contents, directory: directory)
+    routes = RouteTracks(log, coverage: coverage, proxies: proxies, clients: clients, leadership: leadership)
     poolerPauses = PoolerPause.all(in: occurrences, sources: sources)
     store = StoreHistory(occurrences, contents: contents, sources: sources, directory: directory, timing: timing)
     let members = directory.members.filter { [leadership] in !leadership.outsiders.contains($0) }
@@ -141,8 +137,11 @@ public final class ClusterTracks: Sendable {
 
   package func lastWrite(of writer: SteadyWriter) -> Evidence { log.evidence(writer.lastWrite, at: writer.lastWriteAt) }
 
-  /// A source that logged writes at an instant, although nothing ties it to the cluster.
-  package func witness(at instant: Instant) -> SourceID? { clients.outsiders.witness(at: instant) }
+  /// The times in which a backend for reads had no server, in time order.
+  package var vacanciesOfReads: [RouteClosure] { proxies.vacancies.filter { log.topology.servesReads($0.backend) } }
+
+  /// Whether a source is a client without a parser that only reads.
+  package func isReader(_ source: SourceID) -> Bool { clients.outsiders.clients[source]?.use == .reads }
 
   /// The name of the program that looks after the servers, for a sentence.
   public var agentName: String { manager.agent }

@@ -80,7 +80,7 @@ public struct LostStoreMember: Sendable {
       !aftermath.contains(beat.at)
     else { return nil }
     // If several members were lost, the return of any of them may have restored the quorum.
-    let otherLoss = Sign(.runtimeExited) { $0[.name] != loss[.name] && StoreHistory.isStoreName($0[.name] ?? "") }
+    let otherLoss = Sign(.runtimeExited) { $0[.name] != loss[.name] && ServiceName($0[.name] ?? "").isStore }
     let isOnlyLoss =
       occurrences.first(otherLoss, member: nil, in: .upTo(beat.at)) == nil && !occurrences.contains(.dcsPeerLost)
     return isOnlyLoss && loss.event.unit == nil ? beat : nil

@@ -126,7 +126,7 @@ public struct StoreHistory: Sendable {
       let host = sources[loss.source]?.name ?? ""
       let name = loss[.name] ?? host
       if loss.kind == .runtimeStateChanged, loss.state != .stopped { return false }
-      guard loss.endsDCSMember || names.contains(name) || isStoreName(name) else { return false }
+      guard loss.endsDCSMember || names.contains(name) || ServiceName(name).isStore else { return false }
       let key = storePrograms.contains(name) ? host : name
       defer { last[key] = loss.at }
       return last[key].map { loss.at.seconds(since: $0) > StoreTime.lossNoticed } ?? true
@@ -134,12 +134,6 @@ public struct StoreHistory: Sendable {
   }
 
   private static let storePrograms: Set<String> = ["etcd", "consul", "zookeeper"]
-
-  /// A container or unit named after the program that it runs, such as `etcd-2`, but not `etcd-backup`.
-  static func isStoreName(_ name: String) -> Bool {
-    let words = name.lowercased().split { !$0.isLetter }.map(String.init)
-    return !storePrograms.isDisjoint(with: words) && !name.isNameOfCompanion
-  }
 
   /// Nil unless the last printed list of members has one entry, and no other member is in the log.
   private static func singleMember(_ occurrences: Occurrences, storeSources: Set<SourceID>) -> Occurrence? {

@@ -31,7 +31,7 @@ struct StoreWitnesses {
     }
     let unnamed = logs.filter { !names.values.contains($0.key) }
     for (id, lines) in reports where names[id] == nil {
-      let host = lines.firstNonNil { $0.value(of: .dcsUnknownHost) ?? Self.host(in: $0[.address]) }
+      let host = lines.firstNonNil { $0.value(of: .dcsUnknownHost) ?? $0[.address]?.hostOfURL }
       // etcd never logs its own ID as a peer's, so with all logs present, the ID belongs to the log that lacks it.
       let silent = unnamed.filter { !$0.value.contains { $0[.peer] == id } }.keys
       let own = logs.keys.sorted().first { MemberPlace.service($0) == host || $0 == host }
@@ -46,10 +46,6 @@ struct StoreWitnesses {
 
   /// The first line about each loss, in time order.
   var losses: [Occurrence] { reports.values.flatMap(losses(in:)).sorted { $0.index < $1.index } }
-
-  private static func host(in address: String?) -> String? {
-    address?.split(separator: "/").dropFirst().first?.split(separator: ":").first.map(String.init)
-  }
 
   /// The losses of one member, from all lines about it in time order; probes still fail for a moment after its return.
   private func losses(in lines: [Occurrence]) -> [Occurrence] {

@@ -57,8 +57,6 @@ package struct RuleEpisode: Hashable, Sendable {
   package var isCited = false
   /// Whether the proxy or pooler that it stopped is still stopped.
   package var closesEntrance = false
-  /// Whether its backend does not seem to lead to PostgreSQL.
-  package var seemsForeign = false
 
   /// Whether something does not work because of it.
   package var isBreaking: Bool {

@@ -7,7 +7,7 @@ package struct TroubleContext: Sendable, ReadsConditions {
 
   /// Whether a line is no trouble of this cluster, given its context.
   func isExpected(_ line: Occurrence, isEntranceClosed: Bool) -> Bool {
-    tracks.isOfNewData(line) || tracks.isOvercome(line) || tracks.proxies.isForeign(line) || line.isOfOtherService
+    tracks.isOfNewData(line) || tracks.isOvercome(line) || tracks.routes.isIdle(line)
       || isOfStartup(line) && !(isEntranceClosed && line.role == .pooler)
       || isEndOfJob(line) || isOfEndedRecovery(line) || isPartOfProcedure(line)
   }
@@ -40,12 +40,8 @@ package struct TroubleContext: Sendable, ReadsConditions {
 
   /// Whether the backend for reads that a line left without a server has one again.
   func areReadsBack(after line: Occurrence) -> Bool {
-    guard let backend = line.emptiedBackend, isForReads(backend) else { return false }
+    guard let backend = line.emptiedBackend, log.topology.servesReads(backend) else { return false }
     return firstServerUp(after: line) != nil
-  }
-
-  private func isForReads(_ backend: String) -> Bool {
-    tracks.proxies.readBackends.contains(backend) || ProxyHistory.isForReads(backend)
   }
 
   private func firstServerUp(after line: Occurrence) -> Occurrence? {
@@ -92,7 +88,7 @@ package struct TroubleContext: Sendable, ReadsConditions {
       let span = line[.server].flatMap(log.directory.canonical).flatMap({ tracks.servers[$0]?.changes.last }),
       span.from <= line.at
     else { return false }
-    return span.state == (isForReads(backend) ? .primary : .recovery)
+    return span.state == (log.topology.servesReads(backend) ? .primary : .recovery)
   }
 
   /// Whether a program only failed to reach another one that had not started yet.
@@ -113,10 +109,10 @@ package struct TroubleContext: Sendable, ReadsConditions {
         && (line.kind != .cloneDataRemoved || log.occurrences.contains(.bootstrapSucceeded))
     }
     guard [.proxy, .pooler, .client].contains(line.role), !line.kind.rawValue.hasPrefix("fault."),
-      ![conditions.lostEntrance, conditions.openPause, tracks.proxies.stranded].contains(line)
+      ![conditions.lostEntrance, conditions.openPause].contains(line)
     else { return false }
     guard line.emptiesBackend else { return true }
-    return !tracks.proxies.withoutServer.contains { $0.window.to == nil && $0.window.from <= line.at }
+    return !tracks.routes.withoutServer.contains { $0.window.to == nil && $0.window.from <= line.at }
   }
 
   /// Whether a client ended, or a container without lines of the cluster ended well, as a migration does.
@@ -130,7 +126,7 @@ package struct TroubleContext: Sendable, ReadsConditions {
   /// Whether a backend for reads only waited for the first standby.
   private func awaitedStandby(_ line: Occurrence) -> Bool {
     guard line.kind == .proxyNoServer || line.kind == .proxyServerDown, let backend = line[.backend],
-      tracks.proxies.readBackends.contains(backend), !showsStandby(before: line.at)
+      log.topology.servesReads(backend), !showsStandby(before: line.at)
     else { return false }
     return tracks.proxies.transitions.first { $0.backend == backend && $0.isUp }?.by.index ?? -1 > line.index
   }

@@ -257,7 +257,7 @@ package struct TroubleReader: ReadsConditions {
     episode.closesEntrance = key.details.closesEntrance
     episode.isRecord = line.hasOwnTime
     episode.isOfUpstream = line.isSaidByUpstream
-    episode.seemsForeign = episode.hasEvent && tracks.proxies.seemsForeign(line)
+
     return episode
   }
 }

@@ -32,12 +32,12 @@ extension BreakFinder {
   private var firstRefusedSession: Occurrence? {
     guard let first = conditions.sessionsRefusedByProxy?.first else { return nil }
     let isServed = log.occurrences.of(.proxySessionEnded, in: Window(from: first.at, to: nil)).contains {
-      $0.isServed && $0[.backend] != first[.backend] && !ProxyHistory.isForReads($0[.backend] ?? "")
+      $0.isServed && $0[.backend] != first[.backend] && !log.topology.servesReads($0[.backend])
     }
     return isServed ? nil : first
   }
 
   private var emptiedBackend: Occurrence? {
-    conditions.isWithoutRoute && !conditions.isStarting ? tracks.proxies.withoutServer.last?.by : nil
+    conditions.isWithoutRoute && !conditions.isStarting ? tracks.routes.withoutServer.last?.by : nil
   }
 }

@@ -49,7 +49,7 @@ struct BreakFinder: ReadsConditions {
     case .proxyRestart: [stop(of: .proxy, in: disturbance)]
     // Only its new start shows that stop, so nothing is known of its length.
     case .poolerDown where disturbance.window.seconds == 0: []
-    case .poolerDown: hasOtherPooler(during: disturbance) ? [] : [stop(of: .pooler, in: disturbance)]
+    case .poolerDown: [stop(of: .pooler, in: disturbance)]
     case .poolerFailing: failedLogins(in: disturbance)
     case .descriptorsExhausted where writer == .pooler: whole(.pooler, .presumed(.links))
     case .descriptorsExhausted where writer == .proxy: whole(.route, .presumed(.links))
@@ -58,16 +58,6 @@ struct BreakFinder: ReadsConditions {
     // The sessions that fill a pool or a server can still write, as can a leader without the DCS until it steps down.
     default: []
     }
-  }
-
-  /// Whether another pooler kept running, and no client's write failed while one pooler was stopped.
-  private func hasOtherPooler(during stop: Disturbance) -> Bool {
-    let stopped = tracks.poolers.downs.filter { $0.window.overlaps(stop.window) }.map(\.by.source)
-    let inside = stop.window.widened(bySeconds: -Slack.report)
-    return tracks.clients.outages.of(.write, overlapping: stop.window).isEmpty
-      && tracks.poolers.sources.contains {
-        !stopped.contains($0) && !tracks.coverage.times(of: $0).within(inside).isEmpty
-      }
   }
 
   /// A line without a time may be as late as the next one that has one.
@@ -91,7 +81,7 @@ struct BreakFinder: ReadsConditions {
   private func witnessedParts(of loss: LinkBreak) -> [LinkBreak] {
     guard !silences.coversAllHeard(during: loss.window) else { return [loss] }
     let inside = Window(from: loss.window.from + Slack.step, to: loss.window.to.map { $0 - ProxyTime.checks })
-    let vacancies = tracks.proxies.withoutServer.filter { $0.window.overlaps(loss.window) }
+    let vacancies = tracks.routes.withoutServer.filter { $0.window.overlaps(loss.window) }
     // Among the results of a search, the first complaint may be an echo of the failover before.
     let isUndated = tracks.coverage.routine.isSearchResult && !vacancies.isEmpty
     guard isUndated || vacancies.contains(where: { $0.window.to.map(inside.contains) == true }) else { return [loss] }

@@ -81,7 +81,7 @@ package struct OpenOutages: Sendable, ReadsConditions {
     if log.lastAt < loss + tracks.timing.ttl || tracks.agents.values.count(where: { !$0.signs.isEmpty }) != 1 {
       return true
     }
-    let hasOtherWitness = !tracks.store.storeSources.isEmpty || !tracks.proxies.withoutServer.isEmpty
+    let hasOtherWitness = !tracks.store.storeSources.isEmpty || !tracks.routes.withoutServer.isEmpty
     let isCutOff = log.directory.members.contains { tracks.store.mayBeCutOffAlone($0, at: log.lastAt) }
     // A member that may not write to the DCS can still read the lock.
     let stillReads = tracks.lock.provenSpans.last?.latest.map { log.lastAt <= $0.at + tracks.timing.round } ?? false

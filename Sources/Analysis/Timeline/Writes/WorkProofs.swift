@@ -15,6 +15,8 @@ package struct WorkProofs: ReadsTracks {
     guard let end = outage.window.to, outage.breaks.allSatisfy({ [.server, .lock].contains($0.link) }),
       let primary = primary(at: end), let heartbeat = tracks.agents[primary]?.firstRound(after: end - Slack.tick)
     else { return nil }
+    // The errors of a client may have drawn the outage out beyond the time without a primary.
+    guard outage.breaks.contains(where: { $0.window.to.map { $0 + Slack.step >= end } ?? true }) else { return nil }
     let isReady: Bool = tracks.servers[primary]?.hasServerLog == true
     return heartbeat.isLeaderHeartbeat ? seconds(until: isReady ? end : heartbeat.latest) : nil
   }

@@ -22,7 +22,7 @@ extension WritesTrack {
         continue
       }
       guard run.lineCount >= ClientSources.fewestFailures else { continue }
-      if ClusterHosts.mayBeAlias(host) { unexplained.append(run) } else { elsewhere.append(run) }
+      if log.topology.mayBeAlias(host) { unexplained.append(run) } else { elsewhere.append(run) }
     }
     unexplained += tracks.clients.answeredRuns.filter { $0.lineCount >= ClientSources.fewestFailures }
     merge()
@@ -114,8 +114,7 @@ extension WritesTrack {
     let clients: ClientHistory = tracks.clients
     let lastWrite: Instant? = clients.writesSucceeded.within(run.period.widened(bySeconds: -Slack.step)).last?.at
     let rest: [Occurrence] = lastWrite.map { Array(run.after($0 + clients.longestPause)) } ?? run
-    guard !rest.isEmpty, !clients.wouldShow(rest.period) else { return [] }
-    return Array(rest.suffix { clients.outsiders.witness(at: $0.at) == nil })
+    return rest.isEmpty || clients.wouldShow(rest.period) ? [] : rest
   }
 
   /// Whether a driver has failed for some time, and not as the reader of a lost standby would.
@@ -141,7 +140,7 @@ extension WritesTrack {
     guard !isOfStart(run) else { return false }
     let last: Occurrence = run[run.count - 1]
     let isRepeated: Bool = run.lineCount >= ClientSources.fewestFailures
-    if tracks.clients.wouldShow(run.period) || tracks.clients.outsiders.witness(at: last.at) != nil {
+    if tracks.clients.wouldShow(run.period) {
       return isRepeated && (!isNearOutage || tracks.keepsFailing(run))
     }
     // The log may end before a client that has lost its connection has tried again.

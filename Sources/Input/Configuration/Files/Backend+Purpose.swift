@@ -1,3 +1,5 @@
+import Model
+
 extension Backend {
   enum Purpose { case writes, reads, unclear }
 
@@ -26,25 +28,9 @@ extension Backend {
     let path = checkPath?.text ?? ""
     if Self.leaderPaths.contains(path) || expectsRole { return .writes }
     if Self.standbyLeaderPaths.contains(path), isStandby != false { return isStandby == true ? .writes : nil }
-    if name.hasWordForWrites, !name.hasWordForReads { return .writes }
-    if Self.replicaPaths.contains(path) || name.namesReads { return .reads }
+    let use: RouteUse? = ServiceName(name).use
+    if use == .writes { return .writes }
+    if Self.replicaPaths.contains(path) || use == .reads { return .reads }
     return name.lowercased().contains("write") ? .writes : nil
-  }
-}
-
-extension String {
-  /// Whether a backend or a database is named as one for reads.
-  var namesReads: Bool { hasWordForReads && !hasWordForWrites }
-
-  fileprivate var hasWordForWrites: Bool { hasWord(of: "write writes writer rw readwrite primary master leader") }
-  fileprivate var hasWordForReads: Bool {
-    hasWord(
-      of:
-        "replica replicas read reads reader readers ro readonly standby standbys slave slaves secondary offline report reports reporting"
-    )
-  }
-
-  private func hasWord(of words: String) -> Bool {
-    !Set(lowercased().split { !$0.isLetter }.map(String.init)).isDisjoint(with: words.words)
   }
 }

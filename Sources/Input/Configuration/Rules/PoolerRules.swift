@@ -98,6 +98,8 @@ extension Document {
   /// Those of a pooler that are not named as ones for reads.
   fileprivate var databases: [Settings] {
     let groups = Dictionary(grouping: settings.below("databases").all) { String($0.key.prefix { $0 != "." }) }
-    return groups.sorted { $0.key < $1.key }.filter { !$0.key.namesReads }.map { Settings($0.value).below($0.key) }
+    return groups.sorted { $0.key < $1.key }.filter { ServiceName($0.key).use != .reads }.map {
+      Settings($0.value).below($0.key)
+    }
   }
 }

@@ -7,7 +7,7 @@ extension Classified {
   /// `given` is what the user says of sources by their names.
   public mutating func judgeOutsiders(
     among sources: inout [Source],
-    given: [String: ClientUse],
+    given: [String: GivenPlace],
     _ catalogue: ParserCatalogue
   ) {
     let counted = sources.indices.prefix(tallies.count)
@@ -17,7 +17,7 @@ extension Classified {
     }
     if !echoes.isEmpty { readings.removeAll { echoes.contains($0.source.index) } }
     let open = counted.filter {
-      sources[$0].outsider == nil && (tallies[$0].shape != nil || given[sources[$0].name] == .unrelated)
+      sources[$0].outsider == nil && (tallies[$0].shape != nil || given.place(of: sources[$0].name) == .foreign)
     }
     // The lines between the blocks of a help request, or those of Compose itself, are no program's.
     let sourcesOfInputs = Dictionary(grouping: counted) { sources[$0].input }
@@ -44,16 +44,18 @@ extension Classified {
         same.last(where: \.kind.isOfClient) ?? same.last
       }
       let commands = own.filter { $0.role == .runtime || $0.role == .operation }
-      let said = given[source.name]
-      let isAside = !stems.isEmpty && commands.isEmpty && source.isOtherService(besides: stems, shape)
+      let place: GivenPlace? = given.place(of: source.name)
+      let said: ClientUse? = place?.clientUse
+      let isAside = place != .own && !stems.isEmpty && commands.isEmpty && source.isOtherService(besides: stems, shape)
       let isReport = !stems.isEmpty && shape.words.contains(.ownReport)
       guard shape.isClient || isAside || isReport || said == .unrelated else { continue }
       let name = TraitSet(finder.clientTraits(of: source.name).keys)
       var outsider = Outsider(.unrelated, isTied: false)
-      if said != .unrelated, !isReport, said != nil || !name.contains(.namesOtherMatter) {
+      if said != .unrelated, !isReport, place != nil || !name.contains(.namesOtherMatter) {
         let attempts = ClientAttempts(own, shape: shape, name: name, given: said, &finder)
         guard let found = attempts.outsider, found.use != .unrelated || isAside else { continue }
         outsider = found
+        outsider.isGiven = place != nil
         kept += commands + (outsider.use == .unrelated ? [] : attempts.kept.map(\.ofClient))
       }
       sources[index].outsider = outsider

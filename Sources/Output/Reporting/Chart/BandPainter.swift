@@ -14,7 +14,7 @@ struct BandPainter {
     let members: [Chart.Band] = (states.members + incidents.compactMap(\.newPrimary)).distinct.sorted().map { member in
       Self.band(Unnamed.name(member) ?? "server", layers(of: member))
     }
-    return [clients, pooler, proxy].compacted() + members + [store].compacted()
+    return [clients, pooler].compacted() + proxies + members + [store].compacted()
   }
 
   var outages: [Chart.Piece] {
@@ -45,7 +45,20 @@ struct BandPainter {
     return stops.isEmpty ? nil : Self.band("PgBouncer", [stops, carriedWrites])
   }
 
-  private var proxy: Chart.Band? {
+  /// Each of several proxies has its own band.
+  private var proxies: [Chart.Band] {
+    let names: [String] = states.lanes.filter { $0.subject == .proxy }.compactMap(\.member)
+    guard !names.isEmpty else { return [onlyProxy].compactMap(\.self) }
+    let early: Layer = layer(.readOnlyWindow) { _, _ in (["to a read-only server", "read-only"], .warning) }
+    return names.map { name in
+      let closed: Layer = layer(.proxy, of: name) {
+        $0 == "running" ? nil : ([$0 == "down" ? "down" : "no server"], .critical)
+      }
+      return Self.band(name, [closed, early, layer(.proxy, of: name) { $0 == "running" ? (["runs"], .plain) : nil }])
+    }
+  }
+
+  private var onlyProxy: Chart.Band? {
     guard report.input.sources.contains(where: { $0.components.contains("haproxy") }) else { return nil }
     let empty: Layer = layer(.route) { _ in (["no server"], .critical) }
     let early: Layer = layer(.readOnlyWindow) { _, _ in (["to a read-only server", "read-only"], .warning) }

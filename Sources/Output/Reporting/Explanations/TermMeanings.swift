@@ -143,7 +143,7 @@ let terms: Glossary = """
     HAProxy prints such lines on its console. docker compose logs --timestamps adds the times.
     See uncertainty
   client: A program that uses the database and logs whether that works
-    Its lines measure an outage best. --client corrects what a log is taken for.
+    Its lines measure an outage best. --place corrects what a log is taken for.
     See write_outage
   runtime: What starts and stops a member: Docker, Kubernetes, systemd or the kernel
     Its lines tell of exits, kills and reboots.

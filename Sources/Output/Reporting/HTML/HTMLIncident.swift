@@ -61,7 +61,7 @@ struct HTMLIncident {
     case .now: incident.timeline.suffix(2).map(\.evidence)
     case .waits: incident.phases.filter { $0.slack == 0 || $0.to == nil }.compactMap(\.evidence.last)
     case .known, .line: incident.findings.filter(\.code.isAnswer).flatMap(\.evidence)
-    case .soon, .also, .missing, .advice, .trouble, .detail, .position: []
+    case .soon, .also, .missing, .leftOut, .advice, .trouble, .detail, .position: []
     }
   }
 

@@ -17,6 +17,9 @@ public struct NameCollector: Sendable {
     let members = report.cluster.members.flatMap { [$0.name] + $0.aliases }
     let sources = report.input.sources.flatMap { [$0.name, $0.member] }
     let covered = report.coverage.flatMap { [$0.member, $0.source] }
+    // The name of a second server on a member's host is made of that member's.
+    let parts: [String] = (report.cluster.parts ?? []).flatMap { part -> [String] in [part.name] + part.leadsTo }
+    for name in parts where !name.includes(" ") { addAlias(name) }
     for name in members + (sources + covered).compactMap(\.self) { addAlias(name) }
     for table in report.incidents.flatMap({ $0.impact.lostWrites.wal?.tables ?? [] }) {
       for name in [table.database, table.name] { add(name, as: .database) }

@@ -1,4 +1,4 @@
-import Diagnosis
+import Model
 
 /// The kinds of names; a pseudonym begins with its kind.
 enum NameKind: String, CaseIterable, Hashable, Sendable {
@@ -6,10 +6,10 @@ enum NameKind: String, CaseIterable, Hashable, Sendable {
 
   /// The first word of a pseudonym.
   ///
-  /// It keeps the name of a program, such as `haproxy`, and a word such as `replicas`, since the analysis uses them.
+  /// It keeps the name of a program, such as `haproxy`, and a word such as `replicas` or `rw`, since the analysis uses them.
   func lead(for name: String) -> String {
     guard self == .node else { return rawValue }
-    let words = [Self.programs.first { name.lowercased().contains($0) }, ProxyHistory.wordForReads(in: name)]
+    let words = [Self.programs.first { name.lowercased().contains($0) }, ServiceName(name).lastRole]
     let lead = words.compactMap(\.self).joined(separator: "-")
     return lead.isEmpty ? rawValue : lead
   }

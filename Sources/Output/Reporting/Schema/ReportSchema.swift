@@ -120,7 +120,8 @@ private struct SchemaBuilder {
     "LostWritesVerdict": words(LostWritesVerdict.self), "DualPrimaryVerdict": words(DualPrimaryVerdict.self),
     "ZoneOrigin": words(ZoneOrigin.self), "OffsetOrigin": words(OffsetOrigin.self),
     "SettingOrigin": words(SettingOrigin.self), "LostWritesScope": words(LostWrites.Scope.self),
-    "ClientUse": words(ClientUse.self),
+    "ClientUse": words(ClientUse.self), "PartKind": words(SitePart.Kind.self), "Placement": words(PartPlacement.self),
+    "Tie": words(Tie.self), "RouteUse": words(RouteUse.self),
   ]
 
   private static func words<Words>(_ type: Words.Type) -> [String]
@@ -405,6 +406,7 @@ private let contract = """
     system_identifier text?
     dcs text?
     members [member]
+    parts [part]?+: The programs and backends in the logs, with those that were left out
     primary_at_start text?
     primary_at_end text?
     timeline_at_start count?
@@ -416,6 +418,17 @@ private let contract = """
     role_at_end MemberRole
     state_at_end MemberState
     timeline_at_end count?
+  part: A program or a backend, and whether it belongs to the cluster
+    name text
+    kind PartKind
+    placement Placement: Only the lines of an own part count
+    tie Tie: What the placement rests on
+    source text?: The source of the line that shows the tie
+    line count?: The number of that line
+    proxy text?: For a backend: the proxy that has it
+    use RouteUse?: For a client, a pooler or a backend, if a line or its name shows it
+    lost flag?: True for a proxy or a pooler that passes no write at the end of the log
+    leads_to [text]: The parts to which it sends its sessions, as far as lines show them; for a backend, the servers in its lines
   notable: A line that reports a problem or a change; incidents cite only the one marked `deciding`
     evidence evidence: The first line that says it
     count count: How often it is said

@@ -92,7 +92,7 @@ extension Report {
         title: incidents.isEmpty ? "Timeline" : "Timeline outside the incidents",
         store: store
       ),
-      sourceSection, memberSection,
+      sourceSection, memberSection, routeSection,
       settingSection,
       coverageSection,
     ]
@@ -152,7 +152,7 @@ extension Report {
       source.clock.note.map { Entry(lead: "clock", title: source.name, text: $0) }
     }
     let clients = input.sources.compactMap(\.client).map {
-      Entry(lead: "client", text: "\($0.text), which --client can change: \($0.evidence.text.prefix(160))")
+      Entry(lead: "client", text: "\($0.text), which --place can change: \($0.evidence.text.prefix(160))")
     }
     let warnings = input.warnings.prefix(20).map { Entry(lead: "warning", style: .warning, text: $0) }
     let whole = "\(countText(coverage.count - incomplete.count, "other log")) without gaps."

@@ -17,6 +17,7 @@ struct Answer {
     case line = "Line:"
     case also = "Also:"
     case missing = "Missing:"
+    case leftOut = "Left out:"
     case position = "WAL:"
   }
 

@@ -45,7 +45,7 @@ struct BriefReport {
     case .line, .detail: cut < .quotes || summary.main?.moments.isEmpty != false
     case .also, .missing, .soon: cut < .asides || answer.style == .critical || !isBroken
     case .waits, .lossReason: cut < .waits
-    case .cause, .clients, .now, .loss, .advice, .known, .trouble, .position: true
+    case .cause, .clients, .now, .loss, .advice, .known, .trouble, .position, .leftOut: true
     }
   }
 
@@ -224,7 +224,9 @@ struct BriefReport {
 
   private func missing(on page: inout TerminalPage) {
     let missing = summary.missing.flatMap { shows($0.answer) ? $0 : nil }
-    if missing != nil || summary.note != nil { page.blank() }
+    let leftOut: Answer? = report.leftOut
+    if missing != nil || summary.note != nil || leftOut != nil { page.blank() }
+    if let leftOut { page.labelled(leftOut.label, leftOut.text, style: leftOut.style, most: 2) }
     if let missing {
       page.labelled(missing.answer.label, missing.answer.text, style: .faint, most: 6)
       if let command = missing.command { page.command(command, indent: 5) }

@@ -77,8 +77,8 @@ struct CheckCommand: ParsableCommand {
   )
   var since: TimeBound?
 
-  @Option(name: .customLong("client"), help: ReadingOptions.clientHelp, transform: OptionValues.client)
-  var clients: [SourceUse] = []
+  @Option(name: ReadingOptions.placeNames, help: ReadingOptions.placeHelp, transform: OptionValues.place)
+  var places: [NamedPlace] = []
 
   @OptionGroup(title: "Redaction")
   var redaction: RedactionOptions
@@ -140,7 +140,7 @@ struct CheckCommand: ParsableCommand {
   private func validateForReport() throws {
     let others = [
       ("hosts", !hosts.isEmpty), ("--compose", compose), ("--sudo", sudo), ("--since", since != nil), ("--full", full),
-      ("--output", output != nil), ("--format summary", format == .summary), ("--client", !clients.isEmpty),
+      ("--output", output != nil), ("--format summary", format == .summary), ("--place", !places.isEmpty),
       ("--redact", !redaction.redact.isEmpty), ("--show-secrets", redaction.showSecrets),
       ("--read-stopped", readStopped), ("--format sql", format == .sql),
     ]
@@ -157,7 +157,7 @@ struct CheckCommand: ParsableCommand {
     (options.chosenFormat, options.output) = (format.flatMap { ReportFormat(rawValue: $0.rawValue) }, output)
     (options.full, options.color, options.width, options.ascii) = (full, color, width, ascii)
     var reading = try ReadingOptions.parse([])
-    reading.clients = clients
+    reading.places = places
     try InsideCheck(
       input: input,
       reading: reading,

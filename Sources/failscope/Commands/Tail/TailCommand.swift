@@ -188,10 +188,10 @@ struct TailCommand: ParsableCommand {
   /// The options with which `bundle` and `analyze` read the same lines in the same way.
   private var readingOptions: [String] {
     let isDefault = reading.quietPeriod == ReadingOptions.defaultQuietPeriod
-    let clients: [String] = reading.clients.flatMap { ["--client", "\($0.source)=\($0.use.rawValue)"] }
+    let places: [String] = reading.places.flatMap { ["--place", "\($0.name)=\($0.place.rawValue)"] }
     return reading.timezones.flatMap { ["--timezone", "\($0.source)=\($0.zone)"] }
       + reading.parserDirectories.flatMap { ["--parsers", $0] }
-      + clients
+      + places
       + (isDefault ? [] : ["--quiet-period", "\(reading.quietPeriod)"])
       + (output.showSecrets ? ["--show-secrets"] : [])
   }

@@ -9,7 +9,7 @@ struct OpenWait {
     return switch facts.kind {
     case .routingOutage where facts.draft.all(.proxyRestart).contains { $0.window.to == nil }: "the proxy to start"
     case .routingOutage
-    where facts.tracks.proxies.withoutServer.last?.window.to.map { $0 > facts.start } == true
+    where facts.tracks.routes.withoutServer.last?.window.to.map { $0 > facts.start } == true
       && !facts.draft.has(.proxyRestart):
       facts.tracks.poolers.isHeard ? "the pooler to connect again" : "clients to connect again"
     case .routingOutage:

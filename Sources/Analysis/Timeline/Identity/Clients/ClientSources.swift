@@ -7,6 +7,9 @@ struct ClientSources: Sendable {
   struct Client {
     var use: ClientUse
     var by: TimedEvent
+    var route = ClientRoute()
+    /// What makes it a client of this cluster.
+    var tie: Tie = .none
     /// Whether only its stopping with the primary suggests that it writes.
     var isPresumed = false
     /// Whether the lines that were taken for its successes also appear while no server is primary.
@@ -17,16 +20,16 @@ struct ClientSources: Sendable {
     var mayUseOtherService = false
     /// Its last line, if it has no times and ends in attempts that keep failing.
     var lastingFailure: Event?
-    /// Whether its container has exited with code 0 after its last line.
+    /// Whether its container has exited after its last line: with code 0, or after a single failure.
     var hasFinished = false
   }
 
   private(set) var clients: [SourceID: Client] = [:]
+  /// All sources that look like clients, with or without a parser.
+  private(set) var parts: [SitePart] = []
 
   /// The sources that log writes at a steady pace, whether or not anything ties them to the cluster.
   private(set) var writers: [SteadyWriter] = []
-  /// Those of them that have never failed, and so prove nothing but that writes went on.
-  private var witnesses: [SteadyWriter] = []
   /// The arrivals of the server's answers that are part of an outage.
   private var lastingAnswers: Set<Int> = []
 
@@ -34,9 +37,6 @@ struct ClientSources: Sendable {
   static let fewestRetries = 5
   /// Fewer failures may be those of one broken connection.
   static let fewestFailures = 3
-
-  /// A writer that went on at an instant, although nothing ties it to the cluster.
-  func witness(at instant: Instant) -> SourceID? { witnesses.first { $0.works(at: instant) }?.lastWrite.source }
 
   /// Whether a failure is an answer of the server that concerns only its client.
   func isOwnMistake(_ failure: Event) -> Bool { failure.isAnswerOfServer && !lastingAnswers.contains(failure.arrival) }
@@ -47,7 +47,7 @@ struct ClientSources: Sendable {
   init(
     judging events: inout [TimedEvent],
     sources: [Source],
-    besides foreign: [String],
+    topology: Topology,
     observe: ([TimedEvent]) -> Observations
   ) {
     func isUnclassified(_ kind: EventKind) -> Bool { kind == .clientSucceeded || kind == .clientFailed }
@@ -56,65 +56,67 @@ struct ClientSources: Sendable {
       let kind = events[$0].event.kind
       return isUnclassified(kind) || kind.isOfClient && isOutside[events[$0].event.source] == true
     }
+    parts = Self.parsedClients(in: events, sources: sources)
     guard !own.isEmpty else { return }
     let guessed = Set(own)
     let cluster = observe(events.indices.filter { !guessed.contains($0) }.map { events[$0] })
     let stops = ShownStops(cluster, until: events.last?.at ?? cluster.log.lastAt)
-    let hosts = ClusterHosts(cluster.tracks)
-    let cleanExits = events.filter { $0.event.kind == .runtimeExited && $0.event[.code] == "0" }.suffix(100)
+    let exits = events.filter { $0.event.kind == .runtimeExited }.suffix(100)
 
     let isAlone = own.count == events.count
     var removed = Set<Int>()
     let placesBySource = Dictionary(grouping: own) { events[$0].event.source }
-    let destinations = placesBySource.mapValues { hosts.destination(of: $0.map { events[$0] }) }
-    let hasOwnClient = cluster.tracks.clients.isObserved || destinations.values.contains { $0.whole == .cluster }
-    for (source, places) in placesBySource {
+    for (source, places) in placesBySource.sorted(by: { $0.key < $1.key }) {
       guard var outsider = sources[source]?.outsider else { continue }
       // As lines arrive, those of the cluster date the errors of a client that prints no times.
       if outsider.use == .untimed, places.count(where: { events[$0].isDatedDriverError }) >= Self.fewestFailures {
         outsider.use = .errors
         removed.formUnion(places.filter { events[$0].event.kind == .clientFailed || !events[$0].isPlaced })
       }
-      let (whole, otherHosts) = destinations[source] ?? (.unknown, [])
+      let failures: [Event] = places.map { events[$0].event }.filter(\.kind.isClientFailure)
+      let route: ClientRoute = topology.route(of: failures, isOfCompose: sources[source]?.isOfCompose == true)
       // A failure that names another host says nothing about the cluster, whichever client logged it.
       let elsewhere = Set(
         places.filter { place in
           let line: Event = events[place].event
-          let isOfOtherDatabase: Bool = whole != .other && line.traits[.namesHost].map(otherHosts.contains) == true
-          return !outsider.isGiven && (isOfOtherDatabase || hosts.isAboutOtherService(line))
+          let isOfOtherDatabase: Bool =
+            !route.leadsElsewhere && line.traits[.namesHost].map(route.otherHosts.contains) == true
+          return !outsider.isGiven && (isOfOtherDatabase || topology.isAboutOtherService(line))
         }
       )
       removed.formUnion(elsewhere)
       let lines = places.filter { !removed.contains($0) }.map { events[$0] }
-      let namedHosts = Set(lines.compactMap { $0.event.traits[.namesHost]?[...] })
-      let namesForeignService = whole != .cluster && foreign.contains { namedHosts.contains($0.withoutReplicaNumber) }
-      guard !lines.isEmpty, !namesForeignService else { continue }
-      // The only writer of a project probably knows the cluster by an alias.
-      let mayUseAlias = !hasOwnClient && outsider.use == .writes
-      let destination = mayUseAlias ? .unknown : whole
+      guard !lines.isEmpty else { continue }
       let otherFailures = elsewhere.map { events[$0].at }.sorted()
-      let test = ClientTest(lines, failingElsewhereAt: otherFailures, saying: outsider, to: destination, against: stops)
-      clients[source] = test.client()
-      if destination == .other, !outsider.isGiven { clients[source]?.otherHost = otherHosts.min() }
-      if let writer = test.steadyWriter {
-        writers.append(writer)
-        if clients[source] == nil { witnesses.append(writer) }
+      let test = ClientTest(
+        lines,
+        failingElsewhereAt: otherFailures,
+        saying: outsider,
+        on: route,
+        in: topology,
+        against: stops
+      )
+      let name: String = sources[source]?.name ?? ""
+      if let placing = test.foreignPlacing {
+        parts.append(SitePart(name, .client, placing, in: sources))
+        continue
       }
-      clients[source]?.hasFinished = cleanExits.contains { exit in
-        exit.event.arrival > lines[lines.count - 1].event.arrival
+      clients[source] = test.client()
+      parts.append(clients[source]?.part(named: name, in: sources) ?? SitePart(name, .client, .unplaced, in: sources))
+      if let writer = test.steadyWriter { writers.append(writer) }
+      clients[source]?.hasFinished = exits.contains { exit in
+        (exit.event[.code] == "0" || lines.suffix(while: \.event.kind.isClientFailure).count == 1)
+          && exit.event.arrival > lines[lines.count - 1].event.arrival
           && exit.event[.name]?.isContainer(ofSource: sources[source]?.name ?? "") == true
       }
     }
-    writers.sort { $0.lastWrite.source < $1.lastWrite.source }
-    witnesses.sort { $0.lastWrite.source < $1.lastWrite.source }
     for (source, places) in placesBySource {
       let client = clients[source]
-      let others = writers.filter { $0.lastWrite.source != source }
+      let others = writers.filter { $0.lastWrite.source != source && clients[$0.lastWrite.source]?.use == .writes }
       let lines = places.filter { !removed.contains($0) }.map { events[$0] }
       let answers = ServerAnswers(in: lines, logsWrites: client?.use == .writes || client?.use == .unclear)
       let lasting = answers.lasting.filter { line in !others.contains { $0.works(at: line.at) } }
       lastingAnswers.formUnion(lasting.map(\.event.arrival))
-      var lastSuccess: Instant?
       for place in places {
         let isFalseSuccess = client?.isContradicted == true && !events[place].event.kind.isClientFailure
         guard !removed.contains(place), !isFalseSuccess,
@@ -124,18 +126,39 @@ struct ClientSources: Sendable {
           continue
         }
         let line: TimedEvent = events[place]
-        if kind == .clientWriteSucceeded { lastSuccess = line.at }
-        // A witness may write to another database, so it does not outweigh a sign in the cluster's own lines.
-        let sinceSuccess = Window(from: (lastSuccess ?? line.at) - Slack.step, to: line.at)
-        let isBesideWriter =
-          kind == .clientWriteFailed && witness(at: line.at) != nil && !stops.isNearOutage(line.at)
-          && !stops.suggestsLoss(in: sinceSuccess)
         let isOnlyWitness = sources[source]?.outsider?.isGiven == true || isAlone
-        let isNoOutage = !isOnlyWitness && (isOwnMistake(line.event) || isBesideWriter)
+        let isNoOutage = !isOnlyWitness && isOwnMistake(line.event)
         events[place].event = line.event.meaning(isNoOutage ? .clientFailed : kind).ofClient
       }
     }
     if !removed.isEmpty { events = events.indices.filter { !removed.contains($0) }.map { events[$0] } }
+  }
+
+  /// A client that has a parser connects to the cluster on purpose.
+  private static func parsedClients(in events: [TimedEvent], sources: [Source]) -> [SitePart] {
+    let kinds: [EventKind] = [.clientWriteSucceeded, .clientWriteFailed, .clientReadSucceeded, .clientReadFailed]
+    var firsts: [SourceID: Event] = [:]
+    for index in events.indices
+    where firsts[events[index].event.source] == nil && kinds.contains(events[index].event.kind) {
+      firsts[events[index].event.source] = events[index].event
+    }
+    return firsts.sorted { $0.key < $1.key }.compactMap { source, line in
+      guard let described = sources[source], described.outsider == nil else { return nil }
+      var part = SitePart(described.name, .client, .own(.driver, by: line), in: sources)
+      part.use = .writes
+      return part
+    }
+  }
+}
+
+extension ClientSources.Client {
+  fileprivate func part(named name: String, in sources: [Source]) -> SitePart {
+    let placing: Placing = tie == .none ? .unplaced : .own(tie, by: by.event)
+    var part = SitePart(name, .client, placing, in: sources)
+    guard placing.isOwn else { return part }
+    part.use = use == .reads ? .reads : use == .writes ? .writes : route.use
+    part.leadsTo = route.parts.map(\.name)
+    return part
   }
 }
 
@@ -159,9 +182,4 @@ extension TimedEvent {
   fileprivate var isDatedDriverError: Bool {
     isPlaced && uncertainty <= Horizon.trouble && event.kind.isClientFailure && event.kind != .clientFailed
   }
-}
-
-extension String {
-  /// The service `db` for Compose's prefix `db-1`.
-  var withoutReplicaNumber: Substring { hasSuffix("-1") || hasSuffix("_1") ? dropLast(2) : self[...] }
 }

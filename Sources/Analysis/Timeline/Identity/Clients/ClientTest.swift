@@ -14,7 +14,9 @@ struct ClientTest {
 
   private let lines: [TimedEvent]
   private let outsider: Outsider
-  private let destination: ClusterHosts.Destination
+  private let route: ClientRoute
+  private let topology: Topology
+  private let destination: ClientRoute.Destination
   private let stops: ShownStops
   private let successes: [Instant]
   /// The usual time between two successes, in seconds.
@@ -26,10 +28,16 @@ struct ClientTest {
     _ lines: [TimedEvent],
     failingElsewhereAt otherFailures: [Instant],
     saying outsider: Outsider,
-    to destination: ClusterHosts.Destination,
+    on route: ClientRoute,
+    in topology: Topology,
     against stops: ShownStops
   ) {
-    (self.lines, self.outsider, self.destination, self.stops) = (lines, outsider, destination, stops)
+    (self.lines, self.outsider, self.route, self.topology, self.stops) = (lines, outsider, route, topology, stops)
+    // A writer may know the cluster as `db`, but a name that says whose database it is needs a tie.
+    let usesAlias: Bool =
+      outsider.use == .writes && !stops.hasOwnClient
+      && route.otherHosts.allSatisfy { topology.partsByHost[$0] == nil && topology.mayBeAlias($0) }
+    destination = route.destination == .other && usesAlias ? .unknown : route.destination
     successes = lines.filter { !$0.event.kind.isClientFailure }.map(\.at)
     rhythm = successes.adjacentPairs().map { $1.seconds(since: $0) }.median ?? Slack.stamp
     let longestPause = max(rhythm * 2, rhythm + Slack.printedAge)
@@ -49,30 +57,53 @@ struct ClientTest {
     if !gap.failures.isEmpty { gaps.append(gap) }
   }
 
-  /// The judgement on the client; nil if it uses another service.
+  /// Nil unless it is tied to another database, or does what no writer of this cluster can.
+  var foreignPlacing: Placing? {
+    guard !outsider.isGiven else { return nil }
+    let failure: Event? = lines.first(where: \.event.kind.isClientFailure)?.event
+    if destination == .foreign { return .foreign(.target, by: failure) }
+    if destination != .cluster, failsWithForeignServer { return .foreign(.timing, by: failure) }
+    let isContradicted: Bool = [.writes, .unclear].contains(outsider.use) && contradictions(in: stops.vacancies) > 0
+    return isContradicted && !outsider.speaksPostgres ? .foreign(.otherWork, by: lines.first?.event) : nil
+  }
+
+  /// The judgement on the client; nil if nothing ties it to the cluster.
   func client() -> ClientSources.Client? {
     var client = ClientSources.Client(use: outsider.use, by: lines.first { !$0.event.kind.isClientFailure } ?? lines[0])
+    client.route = route
+    client.tie =
+      outsider.isGiven ? .option : destination == .cluster ? .target : destination == .other ? .none : .driver
+    if destination == .other, !outsider.isGiven { client.otherHost = route.otherHosts.min() }
     if outsider.use == .untimed { client.lastingFailure = lastingFailure }
     client.mayUseOtherService = outsider.use == .unclear && !outsider.speaksPostgres
     if outsider.isGiven { return client }
+    if isReader {
+      (client.use, client.mayUseOtherService) = (.reads, false)
+      return client
+    }
     guard [.writes, .unclear].contains(outsider.use) else { return outsider.isTied ? client : nil }
 
+    if mayUseForeignServer {
+      (client.use, client.mayUseOtherService, client.tie) = (.unclear, true, .none)
+      return endsInFailure ? client : nil
+    }
     if outsider.use == .writes, contradictions(in: stops.vacancies) > 0 {
-      guard outsider.speaksPostgres, let failure = lines.first(where: \.event.kind.isClientFailure) else { return nil }
+      guard let failure = lines.first(where: \.event.kind.isClientFailure) else { return nil }
       (client.use, client.by, client.isContradicted) = (.errors, failure, true)
       return client
     }
-    let contradictions = contradictions(in: stops.blockades)
+    let contradictions = contradictionsOfBlockades
     let (isConsistent, failsWithCluster) = (contradictions == 0, sharedFailures > contradictions)
     let followsCluster = failsWithCluster || isConsistent && pausesWithCluster
     let isKnownByDriver = outsider.speaksPostgres && destination != .other
     var hasWeakerTie: Bool { blamesCluster || startsWithCluster || followsCluster && !endsInFailure }
     guard isKnownByDriver || failsWithCluster || isConsistent && hasWeakerTie else {
       // The client may write to another database, so its lasting failure raises a question but proves no outage.
-      (client.use, client.mayUseOtherService) = (.unclear, true)
+      (client.use, client.mayUseOtherService, client.tie) = (.unclear, true, .none)
       return isConsistent && mayFailWithCluster ? client : nil
     }
-    if outsider.use == .unclear, followsCluster, waitsForEachPromotion {
+    if !isKnownByDriver, !blamesCluster { client.tie = .timing }
+    if outsider.use == .unclear, followsCluster, isConsistent, waitsForEachPromotion {
       (client.use, client.isPresumed) = (.writes, true)
     }
     client.mayUseOtherService = client.use == .unclear && !isKnownByDriver
@@ -81,26 +112,68 @@ struct ClientTest {
 
   /// Nil unless the source says that it writes, and has never done so while the cluster could not.
   var steadyWriter: SteadyWriter? {
-    guard outsider.use == .writes, destination != .other, contradictions(in: stops.vacancies + stops.blockades) == 0
+    guard outsider.use == .writes, destination != .other, !mayUseForeignServer,
+      contradictions(in: stops.vacancies) + contradictionsOfBlockades == 0
     else { return nil }
     return SteadyWriter(lines.filter { !$0.event.kind.isClientFailure }, logEnd: stops.logEnd)
   }
 
   // MARK: - Contradiction
 
-  /// The number of these periods in which the client succeeded, and had no run of failures even half as long.
+  /// The number of these periods in which the client kept succeeding.
   ///
   /// The edges are left out, as a write is logged after its commit, and perhaps by another clock.
   private func contradictions(in periods: [Window]) -> Int {
-    let failing = runs.compactMap { run in run.lastGood.map { Window(from: $0, to: run.firstGood) } }
-    return periods.count { period in
-      let seconds = period.seconds ?? .infinity
-      guard seconds > 2 * Slack.step, successes.within(period.widened(bySeconds: -Slack.step)).count > 1 else {
-        return false
-      }
-      let later = failing[failing.partitioningIndex { ($0.to ?? period.from) >= period.from }...]
-      return !later.prefix(while: period.overlaps).contains { ($0.seconds ?? .infinity) >= seconds / 2 }
+    periods.count { period in
+      period.seconds ?? .infinity > 2 * Slack.step && successes.within(period.widened(bySeconds: -Slack.step)).count > 1
     }
+  }
+
+  /// The edges of a probable stop are uncertain, so a client that failed for half of its time does not contradict it.
+  private var contradictionsOfBlockades: Int {
+    let failing: [Window] = runs.compactMap { run in run.lastGood.map { Window(from: $0, to: run.firstGood) } }
+    let unshared: [Window] = stops.blockades.filter { period in
+      let later = failing[failing.partitioningIndex { ($0.to ?? period.from) >= period.from }...]
+      return !later.prefix(while: period.overlaps).contains {
+        $0.seconds ?? .infinity >= (period.seconds ?? .infinity) / 2
+      }
+    }
+    return contradictions(in: unshared)
+  }
+
+  /// Whether a client that does not say that it writes uses the route for reads, or works without a primary.
+  private var isReader: Bool {
+    guard [.unclear, .errors].contains(outsider.use), outsider.speaksPostgres, destination != .other else {
+      return false
+    }
+    if let use = route.use { return use == .reads || contradictions(in: stops.vacancies) > 0 }
+    let failures: [Instant] = gaps.flatMap(\.failures)
+    let alone: [Instant] = failures.filter { !stops.isNearOutage($0) }
+    let failsWithReads: Bool = alone.count >= ClientSources.fewestFailures && alone.allSatisfy(stops.isNearLossOfReads)
+    return failsWithReads || contradictions(in: stops.vacancies) > 0
+  }
+
+  /// For each run of its failures, whether a foreign part explains it.
+  private var foreignRuns: [Bool] {
+    guard topology.foreignStops.hasServer else { return [] }
+    return gaps.flatMap { $0.failures.chunked { $1 <= $0 + Horizon.trouble } }.map {
+      topology.foreignStops.explain(Array($0), despite: successes, delay: ClientTime.timeout)
+    }
+  }
+
+  /// Whether foreign parts explain all of its failures, and the cluster does not.
+  private var failsWithForeignServer: Bool {
+    let runs: [Bool] = foreignRuns
+    return !runs.isEmpty && !runs.contains(false) && gaps.flatMap(\.failures).contains { !stops.isNearOutage($0) }
+  }
+
+  /// Whether only a driver ties it to the cluster, while it has failed with a foreign part or worked without the own ones.
+  private var mayUseForeignServer: Bool {
+    guard topology.foreignStops.hasServer, destination != .cluster, !outsider.isGiven, sharedFailures == 0 else {
+      return false
+    }
+    return foreignRuns.contains(true) && !runs.isEmpty
+      || contradictions(in: stops.vacancies) + contradictionsOfBlockades > 0
   }
 
   // MARK: - Ties

@@ -17,8 +17,10 @@ struct ShownStops {
   let outages: [Stop]
   /// Signs that a primary or the way to it was lost, which prove no outage by themselves; in time order.
   let signs: [Stop]
-  /// The exits of members' containers, in time order.
-  private let memberExits: [Stop]
+  /// The times in which a backend for reads had no server.
+  private let lossesOfReads: [Window]
+  /// Whether a client with a parser writes.
+  let hasOwnClient: Bool
   /// The times in which certainly no server was primary.
   let vacancies: [Window]
   /// The times in which the primary was probably lost, the only proxy or pooler had ended, or a known client could not
@@ -47,7 +49,8 @@ struct ShownStops {
     let losses = occurrences.of(lossKinds).filter(cluster.tracks.coverage.hasTime)
     signs = (losses.map { Stop(at: $0.at, certainAt: $0.at) } + Self.silences(in: cluster, until: end))
       .sorted { $0.at < $1.at }
-    memberExits = occurrences.of(.runtimeExited).filter { $0.member != nil }.map { Stop(at: $0.at, certainAt: $0.at) }
+    lossesOfReads = cluster.tracks.vacanciesOfReads.map(\.window)
+    hasOwnClient = cluster.tracks.clients.isObserved
 
     let lost = writes.breaks.filter { $0.link == .server }
     let members = cluster.log.directory.members
@@ -76,8 +79,13 @@ struct ShownStops {
     return begun.suffix(4).contains { $0.end.map { instant <= $0 + ProxyTime.reconnection } ?? true }
   }
 
-  /// Whether the cluster's own lines suggest that a server or the way to it was lost in a period.
-  func suggestsLoss(in period: Window) -> Bool { !signs.within(period).isEmpty || !memberExits.within(period).isEmpty }
+  /// A reader fails before the proxy has noticed that its last standby is gone.
+  func isNearLossOfReads(_ instant: Instant) -> Bool {
+    lossesOfReads.suffix(Self.mostLosses).contains { $0.widened(bySeconds: Horizon.trouble).contains(instant) }
+  }
+
+  /// Limits the work for each failure of a client.
+  private static let mostLosses: Int = 64
 
   /// A frozen leader logs nothing, so it stopped within a round of its last heartbeat.
   ///

@@ -112,18 +112,8 @@ extension Occurrence {
     return reason == .unit || (kind == .runtimeStateChanged && member.map { name.contains($0) } != true)
   }
 
-  /// Whether the line is about a unit outside the cluster, or about an OOM kill in such a container.
-  public var isOfOtherService: Bool {
-    guard role == .runtime, member == nil, state == .oom || event.unit != nil, let name = self[.name] else {
-      return false
-    }
-    return !MemberDirectory.mayRunServer(name) && !StoreHistory.isStoreName(name)
-      && (name.includes("exporter") || !Self.routingUnits.contains(where: name.includes))
-  }
-
-  private static let routingUnits = [
-    "haproxy", "pgbouncer", "pgpool", "odyssey", "pgcat", "keepalived", "vip-manager", "confd",
-  ]
+  /// Whether a proxy or a pooler starts.
+  package var isStart: Bool { kind == .proxyStarting || kind == .poolerStarting }
 
   /// Whether a host boots here; the output of dmesg begins with the last boot, however long ago that was.
   var isBoot: Bool {

@@ -7,9 +7,9 @@ struct Occurrences: Sendable {
   private let ofMember: [String: OccurrenceIndex]
 
   init(_ events: [TimedEvent], directory: MemberDirectory) {
-    let others = NeighbourServer(in: events, directory: directory).lines
-    let own = others.isEmpty ? events : events.indices.filter { !others.contains($0) }.map { events[$0] }
-    let events = Self.withLogicalConsumersMarked(Self.withoutCachedHeartbeats(Self.withoutCaughtStartFailures(own)))
+    let events = Self.withLogicalConsumersMarked(
+      Self.withoutCachedHeartbeats(Self.withoutCaughtStartFailures(events))
+    )
     let byPlace = events.indices.map { events[$0].event.role.isOnNode ? directory.member(on: events[$0].event) : nil }
     let members = StandbyLines(events, members: byPlace, directory: directory).members
     let log = OccurrenceLog(events, members: members)

@@ -9,10 +9,9 @@ struct RouteChanges {
   private var showsPrimary = false
 
   /// Finds nothing if a member's own lines show who leads.
-  init(in events: [TimedEvent]) {
+  init(in events: [TimedEvent], topology: Topology) {
     let checks = events.lazy.filter { !$0.isPlaced }.map(\.event).filter { line in
-      guard let backend = line[.backend], let server = line[.server] else { return false }
-      return !ProxyHistory.isForReads(backend) && !ProxyHistory.isOfOtherProgram(backend, server: server)
+      line[.backend] != nil && line[.server] != nil && !topology.servesReads(line[.backend])
     }
     guard Set(checks.map(\.source)).count == 1,
       events.of([.agentHeartbeat, .leaderAcquired, .timelineSelected]).isEmpty

@@ -23,17 +23,20 @@ struct UndatedLines: Sendable {
   /// Moves a proxy's final lines to the end of the log, when they were certainly true, unless they are dated earlier.
   ///
   /// These are the undated lines whose state still holds, and the exit of the proxy's container in a quiet stream.
-  static func moveFinalProxyLines(in events: inout [TimedEvent], to end: Instant) {
+  static func moveFinalProxyLines(in events: inout [TimedEvent], to end: Instant, topology: Topology) {
     guard events.contains(where: { !$0.isPlaced || $0.event.kind == .runtimeExited }) else { return }
-    let ofProxies = events.lazy.filter { $0.event.role == .proxy }
-    let lastDated = ofProxies.filter(\.isPlaced).map(\.event.arrival).max() ?? -1
-    let lastLine = ofProxies.map(\.event.arrival).max() ?? -1
+    func arrivals(of lines: [TimedEvent]) -> [Entrance.ID?: Int] {
+      Dictionary(lines.map { (topology.entrances.id(of: $0.event), $0.event.arrival) }, uniquingKeysWith: max)
+    }
+    let ofProxies: [TimedEvent] = events.filter { $0.event.role == .proxy }
+    let (lastDated, lastLines) = (arrivals(of: ofProxies.filter(\.isPlaced)), arrivals(of: ofProxies))
     func isFinal(_ line: TimedEvent) -> Bool {
-      guard line.at < end else { return false }
-      guard line.isPlaced else { return line.event.role == .proxy && line.event.arrival > lastDated }
-      let isLastExit = line.event.kind == .runtimeExited && line.event.arrival > lastLine && line.latest >= end
-      return isLastExit && line.uncertainty > PatroniDefaults.loopWait
-        && ComponentRole(entranceNamed: line.event[.name] ?? "") == .proxy
+      guard line.at < end, !line.isPlaced || line.event.kind == .runtimeExited,
+        let proxy = topology.entrances.id(of: line.event), proxy.role == .proxy
+      else { return false }
+      guard line.isPlaced else { return line.event.role == .proxy && line.event.arrival > lastDated[proxy] ?? -1 }
+      return line.event.arrival > lastLines[proxy] ?? -1 && line.latest >= end
+        && line.uncertainty > PatroniDefaults.loopWait
     }
     var moved = events.filter(isFinal)
     guard !moved.isEmpty else { return }

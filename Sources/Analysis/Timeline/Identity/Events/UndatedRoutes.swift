@@ -5,17 +5,18 @@ import Model
 struct UndatedRoutes: Sendable {
   /// The first proxy with such lines.
   private(set) var source: SourceID?
-  private(set) var readBackends: Set<String> = []
   /// The arrival numbers of the lines whose state still holds at the end of the proxy's log.
   private(set) var holdingAtEnd: Set<Int> = []
   /// The lines in which a backend for writes lost its last server, and had one again later.
+  ///
+  /// Of parallel proxies, they are those of the one with the fewest, as only a loss in all of them stops writes.
   private(set) var losses: [Event] = []
-  /// The starts of a proxy that had run before.
+  /// The starts of the only proxy after it had run before.
   private(set) var restarts: [Event] = []
   private var hadLeader = false
 
   /// `events` are those of all programs.
-  init(_ events: [TimedEvent], directory: MemberDirectory) {
+  init(_ events: [TimedEvent], directory: MemberDirectory, topology: Topology) {
     let undated = events.indices.filter { !events[$0].isPlaced && events[$0].event.role == .proxy }
     guard !undated.isEmpty else { return }
     let leaders = events.of([.agentHeartbeat, .leaderAcquired, .bootstrapSucceeded]).filter {
@@ -25,60 +26,34 @@ struct UndatedRoutes: Sendable {
     hadLeader = !leaders.isEmpty && events.of([.leaderAcquired, .bootstrapSucceeded]).isEmpty
     let proxies = Dictionary(grouping: undated.map { events[$0].event }, by: \.source)
     source = proxies.keys.min()
-    for (_, lines) in proxies.sorted(by: { $0.key < $1.key }) { read(lines, leaders: leaders, directory) }
+    let all: [[Event]] = proxies.sorted { $0.key < $1.key }.map { read($0.value, topology) }
+    let isSingle: Bool = topology.isSingle(source.flatMap { topology.entrances.id(of: $0, as: .proxy) })
+    losses = isSingle ? all.flatMap(\.self) : all.min { $0.count < $1.count } ?? []
+    if !isSingle { restarts = [] }
   }
 
-  private mutating func read(_ lines: [Event], leaders: [String], _ directory: MemberDirectory) {
+  /// Returns the losses of one proxy.
+  private mutating func read(_ lines: [Event], _ topology: Topology) -> [Event] {
     restarts += ProxyStarts.restarts(among: lines)
     let starts = lines.filter { $0.kind == .proxyStarting }.map(\.arrival)
     let lastRun = lines.suffix { $0.kind != .proxyStarting }
-    let checks = lines.filter(Self.isCheck)
     let served = lines.filter { $0.kind == .proxySessionEnded && $0.reason == nil }.map(\.arrival)
-    let backends = Dictionary(grouping: checks) { $0[.backend] ?? "" }
-    readBackends.formUnion(Self.forReads(backends, leaders: leaders, directory))
+    let backends = Dictionary(grouping: lines.filter(\.isChangeOfBackend)) { $0[.backend] ?? "" }
     // Alerts and stops that a later check has followed are over.
-    var holding = lastRun.suffix { !Self.isCheck($0) }.filter { $0.kind.routine == .never }
+    var holding = lastRun.suffix { !$0.isChangeOfBackend }.filter { $0.kind.routine == .never }
+    var losses: [[Event]] = []
     for (backend, changes) in backends.sorted(by: { $0.key < $1.key }) {
       let current = Array(changes.suffix { $0.arrival > (starts.last ?? -1) })
-      if readBackends.contains(backend) {
+      guard !topology.servesReads(backend) else {
         holding += Self.lostStandbys(in: current)
-      } else if !ProxyHistory.isOfOtherProgram(backend, server: changes.firstNonNil { $0[.server] } ?? "") {
-        let open = current.suffix { $0.kind != .proxyServerUp }
-        holding += open.filter(\.emptiesBackend)
-        losses += lossesOfLastServer(in: changes.dropLast(open.count), starts: starts, served: served)
+        continue
       }
+      let open = current.suffix { $0.kind != .proxyServerUp }
+      holding += open.filter(\.emptiesBackend)
+      losses.append(lossesOfLastServer(in: changes.dropLast(open.count), starts: starts, served: served))
     }
     holdingAtEnd.formUnion(holding.map(\.arrival))
-  }
-
-  private static func isCheck(_ line: Event) -> Bool {
-    [.proxyServerUp, .proxyServerDown, .proxyNoServer].contains(line.kind)
-  }
-
-  /// The backends for reads; a neutral name counts if members that never led, or several at once, pass its check.
-  private static func forReads(_ backends: [String: [Event]], leaders: [String], _ directory: MemberDirectory)
-    -> [String]
-  {
-    let led = Set(leaders)
-    func member(_ line: Event) -> String? { line[.server].flatMap(directory.canonical) }
-    func dropsLeader(_ changes: [Event]) -> Bool {
-      changes.last { member($0) != nil && member($0) == leaders.last }?.kind == .proxyServerDown
-    }
-    // One backend is for writes, and a name may rule out the others.
-    let candidates = backends.keys.count { !ProxyHistory.isForReads($0) }
-    let isLeaderRouted = backends.contains { !ProxyHistory.isForReads($0) && !dropsLeader($1) }
-    let hasServer = backends.contains { !ProxyHistory.isForReads($0) && $1.last?.confirmsRole == true }
-    return backends.filter { backend, changes in
-      if let isForWrites = directory.configuration.backends[backend] { return !isForWrites }
-      guard ProxyHistory.lastRole(in: backend) == nil else { return ProxyHistory.isForReads(backend) }
-      let ups = changes.filter { $0.kind == .proxyServerUp && $0.reason == .check }
-      // Without a known leader, an empty backend proves no outage while another candidate for writes has a server.
-      if led.isEmpty { return changes.last?.emptiesBackend == true && hasServer }
-      guard candidates > 1 else { return false }
-      let admitsStandby = ups.contains { member($0).map { !led.contains($0) } ?? false }
-      let admitsSeveral = (ups.last?.fields.integer(.active) ?? 0) > 1
-      return admitsStandby || admitsSeveral || isLeaderRouted && dropsLeader(changes)
-    }.map(\.key)
+    return losses.min { $0.count < $1.count } ?? []
   }
 
   /// Servers that had passed the check for standbys, and no longer answer it.

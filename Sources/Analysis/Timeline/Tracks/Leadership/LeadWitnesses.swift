@@ -37,7 +37,7 @@ struct LeadWitnesses {
     }
     let checksRoles =
       occurrences.of(.proxyServerDown).contains { $0[.code] == "503" || $0.shows(.checkDenied) }
-      || proxies.transitions.contains { $0.by.event.confirmsRole && ProxyHistory.isForWrites($0.backend) }
+      || proxies.transitions.contains { $0.by.event.confirmsRole && proxies.topology.uses[$0.backend] == .writes }
     // A second postmaster fails with `lock file "postmaster.pid" already exists` outside the running server's log.
     let heard = occurrences.all.first {
       $0.isWrittenByMember && $0.member != nil && $0.event.isRecord && $0.reason != .lockFile

@@ -128,7 +128,7 @@ extension LeadWitnesses {
     let from = term.began?.at ?? term.from
     return proxies.transitions.within(Window(from: from, to: from + timing.failover)).first {
       let isOtherMember = $0.member != nil && $0.member != term.member
-      return !$0.isUp && isOtherMember && !proxies.readBackends.contains($0.backend) && !followsProxyStart($0.by)
+      return !$0.isUp && isOtherMember && $0.isForWrites && !followsProxyStart($0.by)
     }?.member
   }
 

@@ -176,7 +176,7 @@ struct TermResolver {
 
   /// Where no agent is heard, the server that passes a proxy's check for the primary is the leader.
   private mutating func check(_ member: String, by line: Occurrence) {
-    guard let backend = line[.backend], !witnesses.proxies.readBackends.contains(backend) else { return }
+    guard let backend = line[.backend], !witnesses.proxies.topology.servesReads(backend) else { return }
     checks[backend, default: [:]][member] = line
     guard witnesses.proxyAlone?.contains(line.at) == true else {
       // The new primary may pass its check before the old one fails it.

@@ -7,8 +7,12 @@ extension RiskReader {
 
   var signs: [RiskSign] {
     let stores = tracks.store.absences.map { RiskSign(risk: Risk(.dcsMember, of: $0.name), line: $0.by) }
-    let entrances = [ComponentRole.proxy, .pooler].compactMap(conditions.lostEntrance).map {
-      RiskSign(risk: Risk(.entrance, of: $0[.name] ?? log.name(of: $0.source)), line: $0)
+    let lost: [Occurrence] = [ComponentRole.proxy, .pooler].compactMap(conditions.lostEntrance)
+    let spares: [Occurrence] = tracks.routes.closures.filter {
+      $0.isSpareLoss && $0.backend == nil && $0.window.seconds != 0
+    }.map(\.by)
+    let entrances = (lost + spares).map {
+      RiskSign(risk: Risk(.entrance, of: log.topology.entrance(of: $0)?.name ?? ""), line: $0)
     }
     return signsFromRules + repeatedErrors + stores + entrances + log.directory.members.flatMap(signs)
   }
@@ -60,9 +64,22 @@ extension RiskReader {
           + (log.directory.canonical(risk.subject).map { occurrences.of(.replicationStreaming, member: $0) } ?? [])
       case .dcsContact: occurrences.of(.agentHeartbeat, .leaderAcquired, member: member)
       case .dcsMember: returns(ofStoreMember: risk.subject)
-      case .entrance: occurrences.of(.proxyStarting, .poolerStarting, .clientWriteSucceeded)
+      case .entrance: returns(ofEntrance: risk.subject)
       }
     return (shown + (risk.code == .slot ? stated : own(stated))).sorted { $0.precedes($1) }
+  }
+
+  /// A write shows the return of a proxy or a pooler only if it has no other way.
+  private func returns(ofEntrance name: String) -> [Occurrence] {
+    let topology: Topology = log.topology
+    let all: [Entrance] = topology.own(.proxy) + topology.own(.pooler)
+    let starts: [Occurrence] = occurrences.of(.proxyStarting, .poolerStarting, .proxyServerUp, .poolerServerConnected)
+      .filter {
+        topology.entrance(of: $0)?.name == name
+      }
+    let role: ComponentRole? = all.first { $0.id.name == name }?.id.role ?? ServiceName(name).entrance
+    let hasOtherWay: Bool = all.contains { $0.id.name != name && $0.id.role == role ?? .proxy }
+    return starts + (hasOtherWay ? [] : tracks.clients.writesSucceeded)
   }
 
   /// If the loss lies in lines that were discarded, the IDs in the later ones may have no names.
