@@ -78,9 +78,12 @@ extension Placement {
     let ofCluster = zip(times, table.marks).map { table.sources[$1.source].outsider == nil ? $0?.at : nil }
     guard let (first, last) = ofCluster.compacted().minAndMax() else { return ([:], [:]) }
     var isTimed = [Bool](repeating: false, count: table.sources.count)
-    // Sessions may be too rare to date the checks between them.
+    // Sessions may be too rare to date the checks between them, and so are the lines of keepalived in the same container.
+    let besideKeeper = Set(events.lazy.filter { $0.kind == .runtimeAddress }.map(\.source.index))
     for index in times.indices where times[index] != nil && !isTimed[table.marks[index].source] {
-      isTimed[table.marks[index].source] = event(at: index)?.kind != .proxySessionEnded
+      let (source, line) = (table.marks[index].source, event(at: index))
+      let isOfKeeper: Bool = besideKeeper.contains(source) && (line?.role ?? .runtime) == .runtime
+      isTimed[source] = line?.kind != .proxySessionEnded && !isOfKeeper
     }
     var orders: [Int: (isWhole: Bool, live: LiveTail?)] = [:]
     var bounds: [Int: Time] = [:]
