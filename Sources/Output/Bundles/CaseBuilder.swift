@@ -108,7 +108,7 @@ package struct CaseBuilder {
     let manifest = CaseManifest(
       generator: report.generator,
       parsers: ParserDigest.text(for: options),
-      options: storedOptions(renamedBy: redactor, configuration),
+      options: storedOptions(renamedBy: redactor, configuration, parts: report.cluster.parts ?? []),
       logs: names,
       standardInput: standardInput,
       context: selection.context,
@@ -292,13 +292,19 @@ package struct CaseBuilder {
     return log
   }
 
-  private func storedOptions(renamedBy redactor: Redactor, _ configuration: ConfigurationSummary?) -> CaseOptions {
+  private func storedOptions(renamedBy redactor: Redactor, _ configuration: ConfigurationSummary?, parts: [SitePart])
+    -> CaseOptions
+  {
     let hosts = options.hosts.map { host in
       var bare = host
       bare.files = [:]
       return bare
     }
-    let clients = options.places.sorted { $0.key < $1.key }.map { (redactor.renamed($0.key), $0.value) }
+    // A pseudonym says nothing of a part that its name has placed.
+    let named: [SitePart] = parts.filter { $0.tie == .name && redactor.renamed($0.name) != $0.name }
+    let places: [(key: String, value: GivenPlace)] =
+      named.map { ($0.name, $0.placement == .own ? .own : .foreign) } + options.places.sorted { $0.key < $1.key }
+    let clients = places.map { (redactor.renamed($0.key), $0.value) }
     var stored = CaseOptions(
       since: options.since,
       until: options.until,
