@@ -3,7 +3,7 @@ import Model
 import TestSupport
 import Testing
 
-@Suite("A service that never uses the database changes no story")
+@Suite("A service that is no part of the cluster changes no story")
 struct NeighbourTests {
   /// The service pauses from the middle of the first outage until its end, as a client that waits would.
   @Test(.sweep, arguments: SavedLog.recordings.sample(2))
@@ -19,11 +19,31 @@ struct NeighbourTests {
     }
     #expect(try log.result().report.story == alone.story)
   }
+
+  @Test(.sweep, arguments: SavedLog.recordings.sample(3))
+  func programsThatResembleTheClusters(_ folder: String) throws {
+    let whole = try SavedLog(folder: folder)
+    var dice = SeededGenerator(seed: UInt64(folder.utf8.reduce(0) { $0 + Int($1) }))
+    for var log in [whole, whole.cut(to: .random(in: 0...0.3, using: &dice)...(.random(in: 0.4...1, using: &dice)))] {
+      let alone = try log.result().report
+      let period = try #require(alone.input.firstAt)...(#require(alone.input.lastAt))
+      let neighbours = Neighbour.allCases.shuffled(using: &dice).prefix(4)
+      for neighbour in neighbours {
+        neighbour.add(to: &log.files["compose.log", default: []], within: period, using: &dice)
+      }
+      let report = try log.result().report
+      let isQuestion =
+        report.verdict.status == .unknown && report.cluster.parts?.contains { $0.placement == .unplaced } == true
+      #expect(report.incidentStory == alone.incidentStory, "\(log.testDescription) with \(neighbours)")
+      #expect(isQuestion || report.story == alone.story && report.verdict.status == alone.verdict.status)
+    }
+  }
 }
 
 extension Report {
-  fileprivate var story: [String] {
-    [verdict.headline] + (plan ?? []).map(\.summary)
-      + incidents.map { "\($0.title): \($0.impact.writeOutages.map(\.duration)), \($0.impact.lostWrites.explanation)" }
+  fileprivate var story: [String] { [verdict.headline] + (plan ?? []).map(\.summary) + incidentStory }
+
+  fileprivate var incidentStory: [String] {
+    incidents.map { "\($0.title): \($0.impact.writeOutages.map(\.duration)), \($0.impact.lostWrites.explanation)" }
   }
 }
