@@ -63,7 +63,7 @@ struct ClientTest {
     let failure: Event? = lines.first(where: \.event.kind.isClientFailure)?.event
     if destination == .foreign { return .foreign(.target, by: failure) }
     if destination != .cluster, failsWithForeignServer { return .foreign(.timing, by: failure) }
-    let isContradicted: Bool = [.writes, .unclear].contains(outsider.use) && contradictions(in: stops.vacancies) > 0
+    let isContradicted: Bool = [.writes, .unclear].contains(outsider.use) && contradictionsOfVacancies > 0
     return isContradicted && !outsider.speaksPostgres ? .foreign(.otherWork, by: lines.first?.event) : nil
   }
 
@@ -87,7 +87,7 @@ struct ClientTest {
       (client.use, client.mayUseOtherService, client.tie) = (.unclear, true, .none)
       return endsInFailure ? client : nil
     }
-    if outsider.use == .writes, contradictions(in: stops.vacancies) > 0 {
+    if outsider.use == .writes, contradictionsOfVacancies > 0 {
       guard let failure = lines.first(where: \.event.kind.isClientFailure) else { return nil }
       (client.use, client.by, client.isContradicted) = (.errors, failure, true)
       return client
@@ -113,7 +113,7 @@ struct ClientTest {
   /// Nil unless the source says that it writes, and has never done so while the cluster could not.
   var steadyWriter: SteadyWriter? {
     guard outsider.use == .writes, destination != .other, !mayUseForeignServer,
-      contradictions(in: stops.vacancies) + contradictionsOfBlockades == 0
+      contradictionsOfVacancies + contradictionsOfBlockades == 0
     else { return nil }
     return SteadyWriter(lines.filter { !$0.event.kind.isClientFailure }, logEnd: stops.logEnd)
   }
@@ -129,16 +129,25 @@ struct ClientTest {
     }
   }
 
-  /// The edges of a probable stop are uncertain, so a client that failed for half of its time does not contradict it.
-  private var contradictionsOfBlockades: Int {
+  /// A loss may be dated too early, but no write succeeds before the promotion that ends it.
+  private var contradictionsOfVacancies: Int {
+    contradictions(
+      in: unshared(stops.vacancies) { run, period in run.to.map { $0 + Slack.step >= period.to ?? $0 } ?? true }
+    )
+  }
+
+  /// Both edges of a probable stop are uncertain.
+  private var contradictionsOfBlockades: Int { contradictions(in: unshared(stops.blockades) { _, _ in true }) }
+
+  /// The periods that no fitting run of the client's failures shares for half of their time.
+  private func unshared(_ periods: [Window], fits: (_ run: Window, _ period: Window) -> Bool) -> [Window] {
     let failing: [Window] = runs.compactMap { run in run.lastGood.map { Window(from: $0, to: run.firstGood) } }
-    let unshared: [Window] = stops.blockades.filter { period in
+    return periods.filter { period in
       let later = failing[failing.partitioningIndex { ($0.to ?? period.from) >= period.from }...]
       return !later.prefix(while: period.overlaps).contains {
-        $0.seconds ?? .infinity >= (period.seconds ?? .infinity) / 2
+        $0.seconds ?? .infinity >= (period.seconds ?? .infinity) / 2 && fits($0, period)
       }
     }
-    return contradictions(in: unshared)
   }
 
   /// Whether a client that does not say that it writes uses the route for reads, or works without a primary.
@@ -146,11 +155,11 @@ struct ClientTest {
     guard [.unclear, .errors].contains(outsider.use), outsider.speaksPostgres, destination != .other else {
       return false
     }
-    if let use = route.use { return use == .reads || contradictions(in: stops.vacancies) > 0 }
+    if let use = route.use { return use == .reads || contradictionsOfVacancies > 0 }
     let failures: [Instant] = gaps.flatMap(\.failures)
     let alone: [Instant] = failures.filter { !stops.isNearOutage($0) }
     let failsWithReads: Bool = alone.count >= ClientSources.fewestFailures && alone.allSatisfy(stops.isNearLossOfReads)
-    return failsWithReads || contradictions(in: stops.vacancies) > 0
+    return failsWithReads || contradictionsOfVacancies > 0
   }
 
   /// For each run of its failures, whether a foreign part explains it.
@@ -173,7 +182,7 @@ struct ClientTest {
       return false
     }
     return foreignRuns.contains(true) && !runs.isEmpty
-      || contradictions(in: stops.vacancies) + contradictionsOfBlockades > 0
+      || contradictionsOfVacancies + contradictionsOfBlockades > 0
   }
 
   // MARK: - Ties
