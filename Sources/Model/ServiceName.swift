@@ -31,6 +31,13 @@ package struct ServiceName: Sendable {
   /// Whether two names differ only as those of one cluster's members do.
   package func isSibling(of other: ServiceName) -> Bool { shape == other.shape }
 
+  /// Whether it continues members that share only a numbered beginning, as `db3-oak` does `db1-ash` and `db2-elm`.
+  package func continues(_ members: [ServiceName]) -> Bool {
+    func head(_ name: ServiceName) -> [Substring] { name.shape.prefix { $0 != "#" } + ["#"] }
+    let alike: [ServiceName] = members.filter { $0.shape.starts(with: head(self)) && $0.shape.count == shape.count }
+    return shape.contains("#") && alike.contains { !$0.isSibling(of: alike[0]) }
+  }
+
   /// Like `isSibling`, but the first of a series may lack its number, as `haproxy` does beside `haproxy2`.
   package func isInSeries(with other: ServiceName) -> Bool {
     shape.filter { $0 != "#" } == other.shape.filter { $0 != "#" }

@@ -1,7 +1,7 @@
 import Algorithms
 import Model
 
-/// The lines of the cluster's own parts. The later stages are built from this value, and so see no other line.
+/// The lines of the cluster's own parts, from which all later stages are built.
 struct OwnLines: Sendable {
   private(set) var chronology: Chronology
   let sources: [Source]

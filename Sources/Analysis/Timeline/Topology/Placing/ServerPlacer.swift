@@ -33,7 +33,8 @@ struct ServerPlacer {
     let names: [ServiceName] = (tied.map(site.name) + tied.compactMap(directory.member(ofSource:))).distinct
       .prefix(MemberDirectory.most).map(ServiceName.init)
     for source in nodes where placings[source] == nil {
-      let isSibling: Bool = names.contains(where: ServiceName(site.name(of: source)).isSibling)
+      let name = ServiceName(site.name(of: source))
+      let isSibling: Bool = names.contains(where: name.isSibling) || name.continues(names)
       placings[source] = site.known.recalled(site.name(of: source), .server) ?? (isSibling ? .own(.name) : nil)
     }
     let members: [SourceID] = own
@@ -157,7 +158,7 @@ struct ServerPlacer {
 
   // MARK: - Another cluster's Patroni
 
-  /// One cluster has one lock. So a leader that nobody knows is another cluster's, unless it is named like a member.
+  /// A cluster has one lock, so a leader that nobody knows is another cluster's, unless it is named like a member.
   private mutating func placeSecondLocks() {
     guard managed.count > 2, managed.count < MemberDirectory.most else { return }
     let beats: [TimedEvent] = site.of(.agent).filter { $0.event.kind == .agentHeartbeat }
