@@ -160,6 +160,20 @@ struct FailingClientTests {
     #expect(try log.report().verdict.status == .outage)
   }
 
+  @Test("The client of another database writes on while the only pooler is stopped")
+  func writerOfOtherDatabase() throws {
+    var log = ApplicationLog().saying("forge", every: 1, in: 3..<360, ApplicationLog.written)
+    log.say("forge", at: [20.5], "@t ERROR psycopg2.OperationalError: server closed the connection unexpectedly")
+    log.say("gitdb", at: [2], "@s [1] LOG:  database system is ready to accept connections")
+    log.say(
+      "pool",
+      at: [5],
+      "@s [1] LOG S-0x55d1: shop/app@192.0.2.7:5000 new connection to server (from 192.0.2.9:40112)"
+    )
+    log.say("pool", at: [300], "@s [1] LOG got SIGTERM, fast exit")
+    #expect(try log.report().verdict.status == .outage)
+  }
+
   @Test("Errors that go on after the probe has stopped are an outage")
   func probeStops() throws {
     let log = ApplicationLog().saying("probe", every: 1, in: 1..<200, ApplicationLog.written)

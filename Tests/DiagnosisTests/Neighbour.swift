@@ -23,12 +23,31 @@ enum Neighbour: CaseIterable {
       case .writer: lines.writer
       case .backend: []
       }
-    log += added.map { $0[...] }
+    Self.merge(added, into: &log, within: period)
     guard self == .backend,
       let place = log.indices.filter({ log[$0].contains(" haproxy[") }).randomElement(using: &dice),
       let head = log[place].firstMatch(of: #/^.* haproxy\[\d+\]: /#)?.output
     else { return }
     log.insert(contentsOf: lines.lossOfBackend.map { head + $0 }, at: place + 1)
+  }
+
+  /// Compose prints all services in time order while it follows them, and else one after the other.
+  private static func merge(_ added: [String], into log: inout [Substring], within period: ClosedRange<Instant>) {
+    func time(of line: Substring) -> Instant? {
+      guard let start = line.utf8.firstIndex(of: UInt8(ascii: "|")) else { return nil }
+      let stamp: String = String(line[start...].dropFirst(2).prefix(23))
+      let text: String = stamp.replacing(" ", with: "T").replacing(",", with: ".")
+      return Instant(rfc3339: text + "Z").flatMap { period.contains($0) ? $0 : nil }
+    }
+    let dated = log.indices.compactMap { place in time(of: log[place]).map { (place: place, at: $0) } }
+    let isFollowed = zip(dated, dated.dropFirst()).allSatisfy { $1.at + 10 > $0.at }
+    guard isFollowed else { return log += added.map { $0[...] } }
+    var (at, places) = (period.lowerBound, [(place: Int, line: String)]())
+    for line in added {
+      at = time(of: line[...]) ?? at
+      places.append((dated.first { $0.at > at }?.place ?? log.count, line))
+    }
+    for (place, line) in places.sorted(by: { $0.place < $1.place }).reversed() { log.insert(line[...], at: place) }
   }
 
   private struct Lines {
