@@ -131,7 +131,9 @@ struct ClientTest {
 
   /// A loss may be dated too early, but no write succeeds before the promotion that ends it.
   private var contradictionsOfVacancies: Int {
-    contradictions(
+    // A reader goes on for as long as the proxy sends it to a server.
+    guard outsider.use == .writes else { return contradictions(in: stops.vacancies) }
+    return contradictions(
       in: unshared(stops.vacancies) { run, period in run.to.map { $0 + Slack.step >= period.to ?? $0 } ?? true }
     )
   }
