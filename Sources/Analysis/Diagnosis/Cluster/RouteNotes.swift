@@ -44,7 +44,7 @@ struct RouteNotes: ReadsObservations {
       let kind: String = part.kind == .dcs ? "DCS member" : part.kind.rawValue
       let clause: String =
         "the \(kind) \(part.name) \(trouble), and no line shows whether it belongs to this cluster "
-        + "(--place \(part.name)=own or =foreign)"
+        + "(--place NAME=own or =foreign)"
       return Finding(.openQuestion, by: [line], clause)
     }
   }
