@@ -55,7 +55,7 @@ struct ClientNotes: ReadsObservations {
     else { return nil }
     let name: String = log.name(of: last.source)
     let summary = "The client \(name) cannot reach \(host), which no log shows as a part of this cluster."
-    return note(summary + " If it is one, add `--place \(name)=writes`", by: tracks.evidence(last))
+    return note(summary + " If it is one, add `--place NAME=writes` for that client", by: tracks.evidence(last))
   }
 
   private func note(_ summary: String, by line: Evidence) -> Finding {

@@ -81,12 +81,12 @@ struct ClientTest {
       (client.use, client.mayUseOtherService) = (.reads, false)
       return client
     }
-    guard [.writes, .unclear].contains(outsider.use) else { return outsider.isTied ? client : nil }
-
-    if mayUseForeignServer {
+    let logsSuccesses: Bool = [.writes, .unclear].contains(outsider.use)
+    if logsSuccesses ? mayUseForeignServer : outsider.use == .errors && failsWithoutCluster {
       (client.use, client.mayUseOtherService, client.tie) = (.unclear, true, .none)
       return endsInFailure ? client : nil
     }
+    guard logsSuccesses else { return outsider.isTied ? client : nil }
     if outsider.use == .writes, contradictionsOfVacancies > 0 {
       guard let failure = lines.first(where: \.event.kind.isClientFailure) else { return nil }
       (client.use, client.by, client.isContradicted) = (.errors, failure, true)
@@ -178,13 +178,24 @@ struct ClientTest {
     return !runs.isEmpty && !runs.contains(false) && gaps.flatMap(\.failures).contains { !stops.isNearOutage($0) }
   }
 
-  /// Whether only a driver ties it to the cluster, while it has failed with a foreign part or worked without the own ones.
+  /// Whether only a driver ties it to the cluster, while it fails or works apart from the own parts.
   private var mayUseForeignServer: Bool {
     guard topology.foreignStops.hasServer, destination != .cluster, !outsider.isGiven, sharedFailures == 0 else {
       return false
     }
-    return foreignRuns.contains(true) && !runs.isEmpty
-      || contradictionsOfVacancies + contradictionsOfBlockades > 0
+    if foreignRuns.contains(true) && !runs.isEmpty { return true }
+    return contradictionsOfVacancies + contradictionsOfBlockades > 0 || failsWithoutCluster
+  }
+
+  /// Whether it fails, but never with the cluster, and no line rules out that it uses a foreign server.
+  ///
+  /// A killed server logs nothing, so the lack of a foreign stop proves nothing.
+  private var failsWithoutCluster: Bool {
+    let failures: [Instant] = gaps.flatMap(\.failures)
+    guard topology.foreignStops.hasServer, destination != .cluster, !outsider.isGiven, !failures.isEmpty,
+      !failures.contains(where: stops.isNearOutage)
+    else { return false }
+    return !topology.foreignStops.areOutlived { !successes.within($0.widened(bySeconds: -Slack.burst)).isEmpty }
   }
 
   // MARK: - Ties

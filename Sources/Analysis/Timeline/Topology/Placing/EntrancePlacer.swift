@@ -11,6 +11,7 @@ struct EntrancePlacer {
   private let backends: [SourceID: [Backend]]
   private var lines: [Entrance.ID: [TimedEvent]] = [:]
   private let clusterWords: Set<Substring>
+  private let foreignStops: ForeignStops
 
   /// Comparing each with all would let a forged log take time with the square of its names.
   private static let mostCompared: Int = 32
@@ -19,6 +20,7 @@ struct EntrancePlacer {
     (self.site, self.directory, self.servers) = (site, directory, servers)
     self.backends = Dictionary(grouping: backends, by: \.proxy)
     index = EntranceIndex(site, directory: directory)
+    foreignStops = ForeignStops(site, servers: servers)
     let names: [String] = directory.members + directory.members.flatMap(directory.aliases)
     clusterWords = Set(names.flatMap { ServiceName($0).ownerWords })
     for line in site.of(.proxy) + site.of(.pooler) + site.of(.runtime) {
@@ -62,7 +64,19 @@ struct EntrancePlacer {
     guard entrance.id.role == .pooler || !hasOnlyOtherBackends(entrance) || mayHaveUnloggedBackend(entrance) else {
       return false
     }
-    return entrance.member != nil || ServiceName(entrance.id.name).ownerWords.isSubset(of: clusterWords)
+    if entrance.member != nil { return true }
+    return ServiceName(entrance.id.name).ownerWords.isSubset(of: clusterWords) && !mayUseForeignServer(entrance)
+  }
+
+  /// A plain name fits the pooler of any server. But one that kept its connections while a server was down has another.
+  private func mayUseForeignServer(_ entrance: Entrance) -> Bool {
+    guard entrance.id.role == .pooler else { return false }
+    let all: [TimedEvent] = lines[entrance.id, default: []].filter(\.isPlaced)
+    return !foreignStops.areOutlived { down in
+      let during: [TimedEvent] = all.filter { down.widened(bySeconds: Slack.stamp).contains($0.at) }
+      let hadServer: Bool = all.contains { $0.at < down.from && $0.event.kind == .poolerServerConnected }
+      return hadServer && !during.contains(where: \.event.isBrokenServerConnection)
+    }
   }
 
   private func isInSeries(_ entrance: Entrance, with own: [Entrance]) -> Bool {
@@ -185,9 +199,8 @@ struct EntrancePlacer {
     let connections: [Instant] = lines[pooler.id, default: []].filter { $0.event.kind == .poolerServerConnected }.map(
       \.at
     )
-    let stops = ForeignStops(site, servers: servers)
     let isForeign: Bool = breaks.map(\.at).chunked { $1 <= $0 + Horizon.trouble }.allSatisfy {
-      stops.explain(Array($0), despite: connections, delay: Slack.stamp)
+      foreignStops.explain(Array($0), despite: connections, delay: Slack.stamp)
     }
     return isForeign ? .foreign(.timing, by: firsts[0].event) : nil
   }

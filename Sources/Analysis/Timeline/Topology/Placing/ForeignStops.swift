@@ -9,6 +9,8 @@ struct ForeignStops: Sendable {
   let hasServer: Bool
   /// For each part, in time order; the first one is the time before its start, if the log has that.
   private let downs: [[Window]]
+  /// For each foreign server, those that begin with a logged stop.
+  private let loggedDowns: [[Window]]
   /// When any of them turned a client away, in time order.
   private let refusals: [Instant]
 
@@ -32,7 +34,13 @@ struct ForeignStops: Sendable {
         line.event.role == .runtime ? line.event[.name].flatMap { site.sources(named: $0).first } : line.event.source
       if let subject, sources.contains(subject) { lines[subject, default: []].append(line) }
     }
-    downs = lines.sorted { $0.key < $1.key }.map { Self.downs(in: $0.value.sorted { $0.at < $1.at }) }
+    lines = lines.mapValues { $0.sorted { $0.at < $1.at } }
+    downs = lines.sorted { $0.key < $1.key }.map { Self.downs(in: $0.value) }
+    loggedDowns = foreign.prefix(Self.mostParts).map { source in
+      let own: [TimedEvent] = lines[source] ?? []
+      let stops = Set(own.filter { Self.stops.contains($0.event.kind) }.map(\.at))
+      return Self.downs(in: own).filter { stops.contains($0.from) }
+    }
     refusals = lines.values.joined().filter { Self.refusing.contains($0.event.kind) }.map(\.at).sorted()
   }
 
@@ -66,6 +74,11 @@ struct ForeignStops: Sendable {
       else { return false }
       return successes.first(after: first).map { $0 + Slack.step >= down.to ?? $0 + Horizon.memory } ?? true
     }
+  }
+
+  /// Whether a part went on working through a stop of each foreign server, and so uses none of them.
+  func areOutlived(byWorkIn works: (Window) -> Bool) -> Bool {
+    loggedDowns.allSatisfy { $0.suffix(Self.mostParts).contains(where: works) }
   }
 
   private func isRefused(_ failure: Instant) -> Bool {
