@@ -187,12 +187,13 @@ struct ClientTest {
     return contradictionsOfVacancies + contradictionsOfBlockades > 0 || failsWithoutCluster
   }
 
-  /// Whether it fails, but never with the cluster, and no line rules out that it uses a foreign server.
+  /// Whether its only failures last until the end, apart from the cluster, and may be those of a foreign server.
   ///
-  /// A killed server logs nothing, so the lack of a foreign stop proves nothing.
+  /// A killed server logs nothing until its next start, so the lack of a foreign stop proves nothing.
   private var failsWithoutCluster: Bool {
     let failures: [Instant] = gaps.flatMap(\.failures)
-    guard topology.foreignStops.hasServer, destination != .cluster, !outsider.isGiven, !failures.isEmpty,
+    guard topology.foreignStops.hasServer, destination != .cluster, !outsider.isGiven, let last = failures.last,
+      stops.logEnd <= last + Horizon.trouble, runs.allSatisfy({ $0.firstGood == nil }),
       !failures.contains(where: stops.isNearOutage)
     else { return false }
     return !topology.foreignStops.areOutlived { !successes.within($0.widened(bySeconds: -Slack.burst)).isEmpty }

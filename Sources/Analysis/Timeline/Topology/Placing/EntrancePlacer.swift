@@ -68,15 +68,27 @@ struct EntrancePlacer {
     return ServiceName(entrance.id.name).ownerWords.isSubset(of: clusterWords) && !mayUseForeignServer(entrance)
   }
 
-  /// A plain name fits the pooler of any server. But one that kept its connections while a server was down has another.
+  /// A plain name fits the pooler of any server, so its lasting trouble is a question.
+  ///
+  /// One that kept its connections while a server was down has another server.
   private func mayUseForeignServer(_ entrance: Entrance) -> Bool {
     guard entrance.id.role == .pooler else { return false }
     let all: [TimedEvent] = lines[entrance.id, default: []].filter(\.isPlaced)
+    let last: TimedEvent? = lines[entrance.id]?.last {
+      $0.event.endsEntrance || $0.event.isOfFailedWork
+        || [.poolerStarting, .poolerServerConnected].contains($0.event.kind)
+    }
+    guard let last, last.event.endsEntrance || last.event.isOfFailedWork, !failsWithLeader(last) else { return false }
     return !foreignStops.areOutlived { down in
       let during: [TimedEvent] = all.filter { down.widened(bySeconds: Slack.stamp).contains($0.at) }
       let hadServer: Bool = all.contains { $0.at < down.from && $0.event.kind == .poolerServerConnected }
       return hadServer && !during.contains(where: \.event.isBrokenServerConnection)
     }
+  }
+
+  private func failsWithLeader(_ line: TimedEvent) -> Bool {
+    let around: Window = Window(from: line.at, to: line.at).widened(bySeconds: Horizon.series)
+    return line.event.isOfFailedWork && !site.changesOfLeader { servers[$0]?.isOwn == true }.within(around).isEmpty
   }
 
   private func isInSeries(_ entrance: Entrance, with own: [Entrance]) -> Bool {
@@ -253,6 +265,10 @@ extension Event {
 
   fileprivate var isOfServerSide: Bool {
     [.poolerServerConnected, .poolerServerClosed, .poolerLoginFailed].contains(kind)
+  }
+
+  fileprivate var isOfFailedWork: Bool {
+    isBrokenServerConnection || [.poolerClientFailed, .poolerLoginFailed].contains(kind)
   }
 
   fileprivate var isBrokenServerConnection: Bool {
