@@ -8,7 +8,7 @@ struct LineBuffer: Sendable {
   /// The sample from which the format is detected before the first line is returned.
   static let sampleLines = 300
   static let sampleBytes = 64 * 1024
-  static let longestLine = 1 << 20
+  static let longestLine: Int = LineRecord.longestLine
 
   private var bytes: [UInt8] = []
   private var filled = 0
@@ -86,6 +86,12 @@ struct LineBuffer: Sendable {
     if isDropping { dropRest(of: from) }
     findLines()
     guard filled - scan.lineStart > Self.longestLine else { return }
+    if let hole = bytes.span.lastHole(in: scan.lineStart..<filled) {
+      bytes.removeSubrange(scan.lineStart..<hole.lowerBound)
+      filled -= hole.lowerBound - scan.lineStart
+      scan.scanned = filled
+      guard filled - scan.lineStart > Self.longestLine else { return }
+    }
     filled = scan.lineStart + Self.longestLine
     scan.scanned = min(scan.scanned, filled)
     isDropping = true

@@ -107,8 +107,7 @@ struct LineRouter: Sendable {
         WholeLine(text: range, number: number)
       )
     }
-    let hasMark = number == 1 && bytes.has("\u{FEFF}", at: range.lowerBound, end: range.upperBound)
-    let text = marks.content(bytes, range.lowerBound + (hasMark ? 3 : 0)..<range.upperBound)
+    let text = marks.content(bytes, range)
     let line = WholeLine(text: text, number: number)
     var complete: [LineJoiner.Joined] = []
     var probe = framer

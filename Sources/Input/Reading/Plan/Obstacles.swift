@@ -33,7 +33,7 @@ extension FileError {
     return FileError(reason: "an attached archive is not read", help: "save it as a file, and give that")
   }
 
-  /// Why a file that begins so is not read as text; a few NULs are no reason to refuse a log.
+  /// Why a file that begins so is not read as text; NULs, which a crash leaves in any log, do not count.
   static func obstacle(in head: ArraySlice<UInt8>) -> FileError? {
     for (start, (kind, help, isDocument)) in unreadable where head.starts(with: start.utf8) {
       return FileError(reason: "this is \(kind)", help: help, isDocument: isDocument)
@@ -45,8 +45,9 @@ extension FileError {
     }
     if head.starts(with: ArchiveReader.sevenZip) || head.dropFirst(257).starts(with: "ustar".utf8) { return .archive }
     // Of random bytes, one in ten is a control character.
-    let sample = head.prefix(4096)
+    let sample = Array(head.lazy.filter { $0 != 0 }.prefix(4096))
     let controls = sample.count { $0 < 0x20 && !(0x08...0x0D).contains($0) && $0 != 0x1B }
-    return controls * 20 > sample.count && TransferFormat(head) == nil ? .binary : nil
+    let isBinary: Bool = controls * 20 > sample.count || sample.isEmpty && !head.isEmpty
+    return isBinary && TransferFormat(head) == nil ? .binary : nil
   }
 }
