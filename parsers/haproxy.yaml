@@ -150,7 +150,8 @@ messages:
     meaning: An HTTP request ended; the first two characters of its termination state say who ended it and when.
     versions: '2.0-3.4'
     origin: log.c
-    pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-?\d+/-?\d+/-?\d+/\+?(?<duration_ms>-?\d+) (?<code>-?\d+) \+?\d+ \S+ \S+ (?<termination>[-A-Za-z]{2})[-A-Za-z]{2} '
+    pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-?\d+/-?\d+/-?\d+/\+?(?<duration_ms>-?\d+) (?<code>-?\d+) \+?\d+ \S+ \S+ (?<termination>[-A-Za-z]{2})[-A-Za-z]{2} (?:[\d/+]+ [\d/]+ )?'
+    private: true
     contains: ['/200', '/201', '/202', '/203']
     event: proxy.session_ended
     examples:

@@ -43,7 +43,9 @@ struct UndatedRoutes: Sendable {
     var holding = lastRun.suffix { !$0.isChangeOfBackend }.filter { $0.kind.routine == .never }
     var losses: [[Event]] = []
     for (backend, changes) in backends.sorted(by: { $0.key < $1.key }) {
-      let current = Array(changes.suffix { $0.arrival > (starts.last ?? -1) })
+      var current = Array(changes.suffix { $0.arrival > (starts.last ?? -1) })
+      // A new worker that logs no check has kept its servers DOWN, unless it serves a session.
+      if current.isEmpty, served.last ?? -1 < starts.last ?? -1, !topology.servesReads(backend) { current = changes }
       guard !topology.servesReads(backend) else {
         holding += Self.lostStandbys(in: current)
         continue

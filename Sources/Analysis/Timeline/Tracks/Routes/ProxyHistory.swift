@@ -42,7 +42,13 @@ public struct ProxyHistory: Sendable {
     checks = occurrences.of(.proxyCheckFailed, .proxyCheckSucceeded).map { ($0.kind == .proxyCheckSucceeded, $0) }
     starts = occurrences.of(.proxyStarting)
     let losses: [Occurrence] = occurrences.of(.proxyNoServer, .proxyServerDown).filter(\.emptiesBackend)
-    vacancies = Self.vacancies(losses, transitions, starts: starts, topology)
+    vacancies = Self.vacancies(
+      losses,
+      transitions,
+      starts: starts,
+      sessions: occurrences.of(.proxySessionEnded),
+      topology
+    )
   }
 
   /// Merges a change that is printed twice within two seconds, and keeps the line with a time of its own.
@@ -82,11 +88,15 @@ public struct ProxyHistory: Sendable {
     return transitions.filter { !refuted.contains($0.by.index) }.sorted { $0.by.index < $1.by.index }
   }
 
-  /// Whether a server of a session's backend was marked UP, or the proxy started, after the session began.
+  /// Whether a server of a session's backend was marked UP, or a start of the proxy has filled it, after the session began.
   public func isReopened(after session: Occurrence) -> Bool {
     // Times in whole seconds do not show which came first, but a line that follows does.
     func isLater(_ line: Occurrence) -> Bool { line.index > session.index || line.at > session.sessionStart }
-    return [session[.backend].flatMap { lastUps[$0] }, starts.last].contains { $0.map(isLater) ?? false }
+    let start: Occurrence? = starts.last.flatMap { start in
+      let isStillEmpty: Bool = vacancies.contains { $0.backend == session[.backend] && $0.window.to == nil }
+      return isStillEmpty ? nil : start
+    }
+    return [session[.backend].flatMap { lastUps[$0] }, start].contains { $0.map(isLater) ?? false }
   }
 
   /// The first time in the window that a write backend marks a member UP.
@@ -136,11 +146,12 @@ public struct ProxyHistory: Sendable {
     transitions.last { isForWrites($0, to: member) }
   }
 
-  /// Each ends when a server is UP or the proxy starts: HAProxy treats servers as UP until their first check.
+  /// Each ends when a server is UP or has served a session, or with a start that is shown to have left it a server.
   private static func vacancies(
     _ losses: [Occurrence],
     _ transitions: [ProxyTransition],
     starts: [Occurrence],
+    sessions: [Occurrence],
     _ topology: Topology
   )
     -> [RouteClosure]
@@ -148,7 +159,11 @@ public struct ProxyHistory: Sendable {
     guard !losses.isEmpty else { return [] }
     var found: [RouteClosure] = []
     var latest: [[String?]: Int] = [:]
-    let ups = Dictionary(grouping: transitions.filter(\.isUp)) { [topology.entrance(of: $0.by)?.name, $0.backend] }
+    let changes = Dictionary(grouping: transitions) { [topology.entrance(of: $0.by)?.name, $0.backend] }
+    let ups: [[String?]: [ProxyTransition]] = changes.mapValues { $0.filter(\.isUp) }
+    let served = Dictionary(grouping: starts.isEmpty ? [] : sessions.filter(\.isServed)) {
+      [topology.entrance(of: $0)?.name, $0[.backend]]
+    }
     let startsByProxy: [Entrance.ID?: [Occurrence]] = Dictionary(grouping: starts, by: topology.entrance)
     for line in losses {
       guard let backend = line[.backend], let proxy = topology.entrance(of: line) else { continue }
@@ -157,7 +172,8 @@ public struct ProxyHistory: Sendable {
         RouteClosure(entrance: proxy, kind: .emptyBackend(backend), window: window, evidence: [line])
       }
       if let last = latest[key], found[last].window.widened(bySeconds: Slack.step).contains(line.at),
-        starts.after(index: found[last].by.index).before(index: line.index).isEmpty
+        found[last].window.to ?? line.at >= line.at
+          || starts.after(index: found[last].by.index).before(index: line.index).isEmpty
       {
         if !found[last].by.hasOwnTime, line.hasOwnTime {
           found[last] = closure(in: Window(from: line.at, to: found[last].window.to))
@@ -165,11 +181,33 @@ public struct ProxyHistory: Sendable {
         continue
       }
       let up: ProxyTransition? = ups[key]?.within(Window(from: line.at, to: nil)).first
-      let start: Occurrence? = starts.after(index: line.index).first { $0.source == line.source }
+      let restarts: [Occurrence] = starts.after(index: line.index).prefix(mostStarts).filter {
+        $0.source == line.source
+      }
+      let start: Occurrence? = restarts.first { leavesServer($0, by: changes[key] ?? []) }
+      let session: Occurrence? = restarts.first.flatMap { first in
+        served[key]?.after(index: first.index).first { $0.sessionStart >= first.at }
+      }
+      let end: Instant? = [up?.at, start?.at, session?.sessionStart].compactMap(\.self).min()
       latest[key] = found.count
-      found.append(closure(in: Window(from: line.at, to: [up?.at, start?.at].compactMap(\.self).min())))
+      found.append(closure(in: Window(from: line.at, to: end)))
     }
     return found
+  }
+
+  /// Limits the work for each loss.
+  private static let mostStarts: Int = 16
+
+  /// Whether the first checks after a start have marked the other servers DOWN, and one remains.
+  ///
+  /// A new worker takes all servers for UP, unless a state file or `init-state` says otherwise. Then it logs no check.
+  private static func leavesServer(_ start: Occurrence, by changes: [ProxyTransition]) -> Bool {
+    let firstRound = changes.within(Window(from: start.at, to: start.at + Horizon.series)).filter {
+      $0.by.index > start.index
+    }
+    guard let first = firstRound.first, !first.isUp else { return false }
+    return !firstRound.prefix { !$0.isUp && $0.at < start.at + ProxyTime.checks }.contains(where: \.by.emptiesBackend)
+      && !first.by.emptiesBackend
   }
 }
 
