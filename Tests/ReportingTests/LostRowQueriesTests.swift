@@ -83,6 +83,38 @@ struct LostRowQueriesTests {
     #expect(files.map { $0.text.split(separator: "\n").compactMap { Int($0) }.sorted() } == [(1...4000).map { $0 * 2 }])
   }
 
+  @Test("A rewritten table gives one file, whose name says that it is the whole table", .slow)
+  func rewritten() throws {
+    let server = try PostgresServer()
+    try server.query("CREATE TABLE orders AS SELECT generate_series(1, 3) AS id")
+    let old = try number(server.query("SELECT pg_relation_filenode('orders')"))
+    let changes =
+      "UPDATE orders SET id = 7 WHERE id = 3; ALTER TABLE orders ALTER id TYPE bigint; SELECT txid_current()"
+    let lost = try number(server.query(changes))
+    let new = try number(server.query("SELECT pg_relation_filenode('orders')"))
+    let tables = [([], new), (["public", "orders"], old)].map {
+      LostRows.Table(database: "postgres", name: $0, tablespace: 0, file: $1)
+    }
+    let files = try run(script([lost], tables), on: server)
+    #expect(files.map(\.name) == ["lost-2-postgres.public.orders.WHOLE-TABLE.csv"])
+    #expect(files.map(\.text) == ["id\n1\n2\n7\n"])
+  }
+
+  @Test("The settings of a database do not stop the script, and large objects are written", .slow)
+  func settings() throws {
+    let server = try PostgresServer()
+    let changes =
+      "CREATE TABLE big AS SELECT generate_series(1, 400000) AS id; DO $$ BEGIN PERFORM lo_from_bytea(0, 'x'); END $$;"
+    let id = try number(server.query(changes + "SELECT txid_current()"))
+    try server.query(
+      "ALTER DATABASE postgres SET statement_timeout = 50; ALTER ROLE app SET default_transaction_read_only = on"
+    )
+    let tables = [["public", "big"], ["pg_catalog", "pg_largeobject"]].map {
+      LostRows.Table(database: "postgres", name: $0, tablespace: 0, file: 0)
+    }
+    #expect(try run(script([id], tables), on: server).map { $0.text.split(separator: "\n").count } == [400_001, 2])
+  }
+
   @Test func theScriptSaysWhatItLeavesOut() throws {
     let text = try script([700], [])
     #expect(text.contains("Deleted rows are only counted") && text.contains("no row of a table"))

@@ -68,14 +68,20 @@ class Commits(Failover):
                      "UPDATE orders SET note = repeat('x', 50000) WHERE id = 1", "DELETE FROM orders WHERE id IN (1, 5000, 1001)",
                      "SELECT lo_from_bytea(0, 'x')", "TRUNCATE orders", "CREATE ROLE clerk")
         answer = self.expect("complete", 9, schema_commits=2)
-        self.assertEqual(self.tables(answer), [("postgres", "public.orders", 1102, 2, 3)])
+        self.assertEqual(self.tables(answer), [("postgres", "public.orders", 1102, 2, 3), ("postgres", "pg_catalog.pg_largeobject", 1, 0, 0)])
 
     def test_prepared_transactions(self):
         self.old.sql("BEGIN", INSERT, "PREPARE TRANSACTION 'early'", "BEGIN", INSERT, "PREPARE TRANSACTION 'shared'")
         self.fail_over()
         self.old.sql("COMMIT PREPARED 'early'", "BEGIN", "SAVEPOINT a", INSERT, "PREPARE TRANSACTION 'a'", "COMMIT PREPARED 'a'",
                      "BEGIN", INSERT, "PREPARE TRANSACTION 'b'", "ROLLBACK PREPARED 'b'", "BEGIN", INSERT, "PREPARE TRANSACTION 'c'")
-        self.assertEqual(self.tables(self.expect("complete", 2, prepared=1)), [("postgres", "public.orders", 2, 0, 0)])
+        early = self.new.sql("SELECT transaction::text::int FROM pg_prepared_xacts WHERE gid = 'early'")
+        answer = self.expect("complete", 1, prepared=1, still_prepared=[early])
+        self.assertEqual(self.tables(answer), [("postgres", "public.orders", 1, 0, 0)])
+        self.assertFalse(any(first <= early <= last for first, last in answer["transactions"]))
+        self.new.sql("ROLLBACK PREPARED 'early'")
+        self.lineage = self.new.ask("lineage")
+        self.expect("complete", 2, still_prepared=[])
 
     def test_new_tables_do_not_get_the_names_of_others(self):
         # After a clean stop, both sides give out the same numbers.

@@ -40,9 +40,28 @@ extension DivergedWAL {
     return [found, effect, reason.map { "There may be more: \($0)." }].compactMap(\.self).joined(separator: " ")
   }
 
+  /// How to finish the transactions that are not lost, but wait on the leader; nil if there are none.
+  package var preparedText: String? {
+    guard !stillPrepared.isEmpty else { return nil }
+    let ids: String =
+      listText(stillPrepared.prefix(20).map(String.init)) + (stillPrepared.count > 20 ? " and others" : "")
+    return "\(member) also committed \(countText(stillPrepared.count, "transaction")) that the leader still has as "
+      + "prepared: run COMMIT PREPARED there for the gid of transaction \(ids) in pg_prepared_xacts."
+  }
+
+  /// The tables that `sentences` only counts; nil if it names all.
+  package var otherTablesText: String? {
+    let others = Array(tables.compactMap(text).dropFirst(namedTables))
+    guard !others.isEmpty else { return nil }
+    let rest: [String] = moreTables > 0 ? ["\(countText(moreTables, "table")) that check --format sql lists"] : []
+    return "The other tables: \((others + rest).joined(separator: ", "))."
+  }
+
+  private var namedTables: Int { tables.count { $0.name != nil } + moreTables > 3 ? 2 : 3 }
+
   private var tableTexts: [String] {
     let identified = tables.compactMap(text)
-    let shown = identified.prefix(identified.count + moreTables > 3 ? 2 : 3)
+    let shown = identified.prefix(namedTables)
     let others = identified.count + moreTables - shown.count
     var texts = Array(shown)
     if others > 0 { texts.append(countText(others, "more table")) }

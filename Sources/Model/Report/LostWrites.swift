@@ -129,6 +129,8 @@ public struct DivergedWAL: Codable, Hashable, Sendable {
   public var countedAt: Instant?
   /// Nil if there are no commits, or too many to list; reports do not store this.
   package var rows: LostRows?
+  /// The IDs of the transactions that it has committed, and that are still prepared on the leader; not stored.
+  package var stillPrepared: [Int] = []
   /// Whether commits waited for the promoted standby, which later logs may not show; reports do not store this.
   package var wasSynchronous: Bool = false
   /// That of its cluster; reports do not store this.
@@ -161,6 +163,12 @@ public struct DivergedWAL: Codable, Hashable, Sendable {
   package var hasCommits: Bool? {
     if commits ?? 0 > 0 { return true }
     return isComplete ? false : nil
+  }
+
+  /// Whether it has all that another reading of the same WAL has found: the commits, and where their rows are.
+  package func knowsAsMuch(as other: DivergedWAL) -> Bool {
+    commits ?? 0 >= other.commits ?? 0 && rows?.tables?.count ?? -1 >= other.rows?.tables?.count ?? -1
+      && tables.count { $0.name != nil } >= other.tables.count { $0.name != nil } && (isComplete || !other.isComplete)
   }
 
   private enum CodingKeys: String, CodingKey {

@@ -61,6 +61,9 @@ struct LossMemory {
     guard let cache, let folder else { throw Failure("there is no cache") }
     for step in [cache, cache + "/failscope", folder] { try System.makeFolder(step) }
     let name: String = stableDigest("\(count.systemIdentifier ?? "")|\(count.key)")
-    try System.replaceFile("\(folder)/\(name).json", with: Array(json(count).utf8))
+    let path: String = "\(folder)/\(name).json"
+    let stored: CountedLoss? = try? CountedLoss(json: Descriptor.open(path).read(upTo: Self.largestFile) ?? [])
+    if let stored, !count.reading.knowsAsMuch(as: stored.reading) { return }
+    try System.replaceFile(path, with: Array(json(count).utf8))
   }
 }

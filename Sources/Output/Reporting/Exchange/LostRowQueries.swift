@@ -17,7 +17,10 @@ package struct LostRowQueries {
   }
 
   package var text: String {
-    let tables = (rows.tables ?? []).enumerated().sorted { $0.element.database < $1.element.database }
+    // A rewritten table is listed with its old file and its new one, and only the old one has a name.
+    let tables = (rows.tables ?? []).enumerated().sorted {
+      ($0.element.database, $0.element.name.isEmpty ? 1 : 0) < ($1.element.database, $1.element.name.isEmpty ? 1 : 0)
+    }
     let parts: [String] = tables.chunked { $0.element.database == $1.element.database }.flatMap { group in
       [connection(to: group[group.startIndex].element.database)] + group.map { query(of: $1, number: $0 + 1) }
     }
@@ -34,6 +37,7 @@ package struct LostRowQueries {
     let lines: [String] =
       [
         "The rows that \(wal.commitsText) on \(member) inserted or updated, as one CSV file for each table.",
+        "A file that ends in WHOLE-TABLE.csv has all rows of a table that they rewrote: compare it, and do not merge it.",
         "Deleted rows are only counted, in the report: the copy no longer shows them.",
         "Run this on an isolated copy of \(member)'s data, as `failscope explain salvage_diverged_writes` starts it.",
         "On the new primary, the same transaction IDs belong to other rows.",
@@ -42,6 +46,8 @@ package struct LostRowQueries {
   }
 
   /// A temporary table lets the planner join any number of transactions, and lasts for one connection.
+  ///
+  /// The settings of a database or role are in the catalogue, so the copy has them in spite of its new configuration.
   private func connection(to database: String) -> String {
     let lines: [String] = rows.transactions.chunks(ofCount: Self.rangesPerLine).map { ranges in
       "  " + ranges.map { "(\($0.first), \($0.last))" }.joined(separator: ", ")
@@ -51,6 +57,11 @@ package struct LostRowQueries {
     }.joined()
     return """
       \\connect -reuse-previous=on postgresql:///\(name)
+      SET statement_timeout = 0;
+      SET default_transaction_read_only = off;
+      SELECT count(set_config(name, '0', false)) AS timeouts FROM pg_settings
+        WHERE name ~ '^(lock|idle_.*|transaction)_timeout$' \\gset
+      CREATE TEMPORARY TABLE written_tables (id oid);
       CREATE TEMPORARY TABLE lost_transactions AS
       SELECT generate_series(first::bigint, last::bigint) AS id FROM (VALUES
       \(lines.joined(separator: ",\n"))
@@ -60,21 +71,33 @@ package struct LostRowQueries {
   }
 
   /// Either side may have renamed a table since the fork, so the copy looks it up by its file, or else by its name.
+  ///
+  /// A rewrite gives every row a new `xmin`. Whoever merged such a file would overwrite newer rows, so its name warns.
   private func query(of table: LostRows.Table, number: Int) -> String {
     let title: String =
       table.name.isEmpty ? "file-\(table.file)" : ([table.database] + table.name).joined(separator: ".")
-    let file: String = "lost-\(number)-\(Self.fileName(title)).csv"
+    let file: String = "lost-\(number)-\(Self.fileName(title))"
     let literals: String = table.name.map(Self.literal).joined(separator: ", ")
     let named: String = table.name.isEmpty ? "NULL" : "to_regclass(format('%I.%I', \(literals)))"
+    let isLost: String = "xmin::text::bigint IN (SELECT id FROM pg_temp.lost_transactions)"
     return """
-      SELECT count(*) > 0 AS is_table, min(oid::regclass::text) AS lost_table FROM pg_class WHERE relkind IN ('r', 'm')
+      SELECT count(*) > 0 AS is_table, min(oid::regclass::text) AS lost_table, min(oid::bigint) AS lost_id,
+        bool_or(relfilenode <> oid AND \(isLost)) AS is_rewritten, bool_or(oid IN (TABLE pg_temp.written_tables)) AS is_written
+        FROM pg_class WHERE relkind IN ('r', 'm')
         AND oid = coalesce(pg_filenode_relation(\(table.tablespace), \(table.file)), \(named)) \\gset
       \\if :is_table
-      COPY (SELECT * FROM ONLY :lost_table WHERE xmin::text::bigint IN (SELECT id FROM pg_temp.lost_transactions))
-      TO STDOUT WITH (FORMAT csv, HEADER) \\g \(file)
-      SELECT '\(file)' AS written, :'lost_table' AS from_table;
+      \\if :is_written
+      SELECT '\(file).csv' AS not_written, 'another file has the rows of this table' AS because;
       \\else
-      SELECT '\(file)' AS not_written, 'the table was dropped, or this file holds TOAST chunks' AS because;
+      INSERT INTO pg_temp.written_tables VALUES (:lost_id);
+      SELECT CASE WHEN :'is_rewritten' AND NOT EXISTS (SELECT FROM ONLY :lost_table WHERE NOT \(isLost))
+        THEN '\(file).WHOLE-TABLE.csv' ELSE '\(file).csv' END AS lost_file \\gset
+      COPY (SELECT * FROM ONLY :lost_table WHERE \(isLost))
+      TO STDOUT WITH (FORMAT csv, HEADER) \\g :lost_file
+      SELECT :'lost_file' AS written, :'lost_table' AS from_table;
+      \\endif
+      \\else
+      SELECT '\(file).csv' AS not_written, 'the table was dropped, or this file holds TOAST chunks' AS because;
       \\endif
       """
   }

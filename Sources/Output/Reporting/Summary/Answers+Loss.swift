@@ -18,6 +18,7 @@ extension Answers {
       verdict(in: incident, besideTitle: besideTitle, isAlone: isPlainNo),
       isPlainNo || isCounted || besideTitle && lost.isBlank ? "" : lost.explanation,
     ]
+    if let others = lost.wal?.otherTablesText { parts.append(isBrief ? "--full names all tables." : others) }
     // A count says more, and the explanation of a loss that is only possible already mentions this WAL.
     let isSizeNews = lost.ofLoggedClients == nil && !isRead && (lost.verdict != .possible || lost.upper != nil)
     if let bytes = lost.walBytes, bytes > 0, isSizeNews {

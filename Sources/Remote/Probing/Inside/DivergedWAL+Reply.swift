@@ -10,6 +10,7 @@ extension DivergedWAL {
     let (commits, reason) = (answer.count("commits"), Self.whyIncomplete(answer, of: member))
     self.init(member: member.name, commits: commits > 0 || outcome == "complete" ? commits : nil, reason: reason)
     timeline = answer["timeline"]?.integer
+    stillPrepared = answer["still_prepared"]?.elements?.compactMap(\.integer) ?? []
     schemaCommits = answer.count("schema_commits")
     hasWholeTransactions = answer["whole_transactions"]?.boolean
     let settings = answer["settings"]

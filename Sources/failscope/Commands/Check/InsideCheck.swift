@@ -35,7 +35,7 @@ struct InsideCheck {
     for index in answers.indices { answers[index].arguments = input.checkArguments }
     fetched.learn(answers, completing: inquiry.complete)
     let memory = LossMemory(fetched)
-    let result = try AnalysisRun(fetched).result
+    let result = try AnalysisRun(fetched, showsSecrets: redaction.showSecrets).result
     memory?.keep(countsIn: result.report, at: began)
     if writesQueries { return try writeQueries(for: result.report, answers: answers) }
     try StandardOutput.whileRead { try output.write(result, redaction: redaction, input: input) }

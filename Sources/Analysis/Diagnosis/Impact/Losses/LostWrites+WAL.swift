@@ -4,8 +4,11 @@ import Model
 extension LostWrites {
   mutating func learn(from present: Present?, and earlier: [CountedLoss], about facts: IncidentFacts) {
     let read: DivergedWAL? = present.flatMap(facts.divergedWAL)
-    // A rewind or a rebuild removes the commits, or a part of them.
-    if let kept = facts.keptCount(among: earlier), kept.commits ?? 0 > read?.commits ?? 0 {
+    defer { if let advice = read?.preparedText { explanation += " " + advice } }
+    // A rewind or a rebuild removes the commits, or a part of them, and the leader may not have named their tables.
+    if let kept = facts.keptCount(among: earlier), kept.commits ?? 0 >= read?.commits ?? 0,
+      read?.knowsAsMuch(as: kept) != true
+    {
       return learnCommits(kept, about: facts)
     }
     guard let read else { return }

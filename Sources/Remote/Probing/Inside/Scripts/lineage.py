@@ -12,6 +12,7 @@ OPENING_SIZE = 64
 SEGMENT_SIZE = """SELECT setting::bigint * CASE unit WHEN 'B' THEN 1 ELSE current_setting('wal_block_size')::int END
                   FROM pg_settings WHERE name = 'wal_segment_size'"""
 DATABASES = "SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate ORDER BY oid LIMIT %s"
+PREPARED = "SELECT transaction::text::bigint FROM pg_prepared_xacts"
 # After VACUUM FULL, a catalogue's file has a number like that of a user's table.
 MOVED_CATALOGUES = """SELECT CASE WHEN relisshared THEN 0 ELSE d.oid::bigint END, pg_relation_filenode(c.oid)::bigint, c.oid::bigint
                       FROM pg_class c, pg_database d
@@ -62,7 +63,7 @@ class Round(Probe):
                 return "history"
             system, = struct.unpack("=Q", file_part(link, "global/pg_control", 0, 8))
             answer.update(system=str(system), timeline=timeline, history=history, catalogues=[],
-                          openings=openings(link, folder, timeline, history))
+                          openings=openings(link, folder, timeline, history), prepared=[xid for xid, in rows(link, PREPARED)])
             databases = rows(link, DATABASES, MOST_DATABASES)
         # The answer is usable from here on: without the rest, an ANALYZE may count as a write.
         answer["failure"] = None

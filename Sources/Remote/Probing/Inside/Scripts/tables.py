@@ -5,7 +5,8 @@ from typing import Dict, List, NamedTuple, Optional, Tuple
 from probe import Json, Probe, rows
 
 COUNTS = ("inserts", "updates", "deletes")
-RELATIONS = """SELECT space, node, quote_ident(nspname) || '.' || quote_ident(relname), c.oid >= 16384 AND relkind IN ('r', 'm'),
+RELATIONS = """SELECT space, node, quote_ident(nspname) || '.' || quote_ident(relname),
+                      (c.oid >= 16384 OR c.oid = 'pg_largeobject'::regclass) AND relkind IN ('r', 'm'),
                       nspname::text, relname::text
                FROM unnest(%s::bigint[], %s::bigint[]) AS files (space, node)
                JOIN pg_class c ON c.oid = pg_filenode_relation(space::oid, node::oid)

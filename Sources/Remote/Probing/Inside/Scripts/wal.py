@@ -435,7 +435,7 @@ class Round(Probe):
         if fork.position == ENDLESS:
             return "follows"
         self.read_settings(version)
-        self.fork, self.tally = fork, Tally(fork.position, lineage["catalogues"])
+        self.fork, self.tally = fork, Tally(fork.position, lineage["catalogues"], lineage.get("prepared", []))
         self.reader = Reader(self.programs, self.program(f"{wal}dump", version), control, fork, self.tally)
         outcome = self.reader.read()
         # Asked last, since a rewind may have begun meanwhile. Commits that it has left are still worth telling.

@@ -3,7 +3,7 @@
 A commit is left out only if its whole transaction was read, and each of its records is known to be no write.
 """
 import re
-from typing import IO, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
+from typing import IO, Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 from probe import Json
 
@@ -27,7 +27,8 @@ AUXILIARY_MANAGERS = {"XLOG", "Standby", "Storage", "CLOG", "MultiXact", "Commit
 FIRST_USER_OID = 16384
 # pg_statistic and pg_statistic_ext_data, each with its TOAST table.
 STATISTICS = {2619, 2840, 3429, 3430}
-LARGE_OBJECTS = {2613, 2995}
+LARGE_OBJECT_DATA = 2613
+LARGE_OBJECTS = {LARGE_OBJECT_DATA, 2995}
 # Stands for a write that names no table.
 NO_FILE = (0, 0, 0)
 
@@ -93,8 +94,11 @@ def ranges(numbers: Set[int]) -> List[List[int]]:
 class Tally:
     """Takes records in their order, best from some way before the fork."""
 
-    def __init__(self, fork: int, catalogues: List[List[int]]) -> None:
+    def __init__(self, fork: int, catalogues: List[List[int]], prepared_on_leader: Iterable[int] = ()) -> None:
         self.fork = fork
+        self.prepared_on_leader = set(prepared_on_leader)
+        # Those of them that were committed beyond the fork. The leader has their rows, and can still commit them.
+        self.still_prepared: List[int] = []
         self.moved_catalogues = {(database, node): oid for database, node, oid in catalogues}
         self.commits = self.schema_commits = 0
         self.first: Optional[str] = None
@@ -182,9 +186,15 @@ class Tally:
             return
         prepared = PREPARED_XID.match(record.details)
         xid = int(prepared.group(1)) if prepared else record.xid
+        # An ID that was prepared beyond the fork is that of another transaction on the leader.
+        is_shared = bool(prepared) and xid in self.prepared_on_leader and xid not in self.prepared
         self.prepared.discard(xid)
         changes = self.take_changes(xid, record)
-        if is_beyond_fork and record.kind.startswith("COMMIT"):
+        if not is_beyond_fork or not record.kind.startswith("COMMIT"):
+            return
+        if is_shared:
+            self.still_prepared.append(xid)
+        else:
             self.add_commit(xid, record, changes)
 
     def take_changes(self, xid: int, record: Record) -> List[Tuple[File, List[int]]]:
@@ -218,7 +228,7 @@ class Tally:
         if file in self.committed:
             self.committed[file] = [old + new for old, new in zip(self.committed[file], counts)]
             return
-        is_user_file = file != NO_FILE and not self.catalogue(file)
+        is_user_file = file != NO_FILE and self.catalogue(file) in (0, LARGE_OBJECT_DATA)
         # A file whose creation may have been missed could get the name of another table.
         if is_user_file and self.knows_new_files and len(self.committed) < MOST_REMEMBERED:
             self.committed[file] = counts
@@ -247,4 +257,4 @@ class Tally:
         changes = {"files": [self.describe(*entry) for entry in ranked[:MOST_REPORTED]], "more": len(ranked[MOST_REPORTED:])}
         return {"commits": self.commits, "schema_commits": self.schema_commits, "prepared": len(self.prepared),
                 "first": self.first, "last": self.last, "changes": changes, "whole_transactions": self.has_whole_transactions,
-                "transactions": self.transactions()}
+                "transactions": self.transactions(), "still_prepared": self.still_prepared[:MOST_REPORTED]}
