@@ -298,7 +298,7 @@ struct ComposeTests {
       environment: docker.environment,
       hasInput: false
     )
-    #expect(run.waitFor("server.ready") && run.waitFor("docker start shop-a-1"))
+    #expect(run.waitFor("server.ready") && run.waitFor("failscope check --compose"))
     #expect(run.end(SIGINT) == 0)
   }
 

@@ -11,10 +11,8 @@ struct SummaryTests {
   }
 
   @Test func aTicketHasTheCommandThatAScriptDoesNotRun() throws {
-    let step = try #require(try summary("samples/seed-rejoin-failed")["next_steps"]?[0])
-    #expect(
-      step["plain_command"] == "docker exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force"
-    )
+    let step = try #require(try summary("samples/seed-rejoin-failed")["next_steps"]?[1])
+    #expect(step["plain_command"] == "docker exec -i pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1")
     #expect(step["instruction"]?.string?.contains("destroys pg1's data") == true)
     #expect(step["commands"]?.elements?.map { $0.string?.first } == ["#", "#"])
     #expect(try failscope("samples/seed-rejoin-failed --width 80").output.count { $0 == "\n" } <= 26)
@@ -113,10 +111,9 @@ struct SummaryTests {
     #expect(lost?["verdict"] == "none" && lost?["scope"] == "logged_clients")
   }
 
-  @Test func aShortTicketHasTheCopyThatItsStepMentions() throws {
+  @Test func aShortTicketCountsBeforeItRebuilds() throws {
     let ticket = try failscope("samples/seed-rejoin-failed --format markdown --short").output
-    #expect(ticket.contains(#/(?s)copy its data first\..* tar .* reinit /#) && !ticket.contains("--full"))
-    #expect(try failscope("samples/seed-rejoin-failed --width 200").output.contains("first (see --full)."))
+    #expect(ticket.contains(#/(?s)--read-stopped.*copy the data first\..* reinit /#) && !ticket.contains("--full"))
   }
 
   @Test func aMisspeltCommandGivesNoReport() throws {

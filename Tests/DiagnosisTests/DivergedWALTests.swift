@@ -100,7 +100,7 @@ struct DivergedWALTests {
 
   @Test func startOfAStoppedContainerNamesTheOption() throws {
     let report = try report(DivergedWAL.inStoppedContainer(of: "pg1"))
-    #expect(report.plan?.first?.brief?.text.contains("--read-stopped") == true)
+    #expect(report.plan?.first?.brief?.command == ["failscope check --compose --read-stopped"])
   }
 
   @Test func failoverBeforeTheLog() throws {

@@ -44,7 +44,9 @@ struct FirstScreenTests {
       let brief = try #require(step.brief)
       let isRepeated = step.member.map { screen.contains("Do the same for \($0)") } ?? false
       #expect(screen.contains(brief.text.prefix(30)) || isRepeated, "no urgent step is hidden:\n\(screen)")
-      #expect(brief.command.allSatisfy { screen.contains("\n       \($0)\n") }, "\(screen)")
+      // The screen has one check, which also counts if any step asks for that.
+      let shown = screen + screen.replacing(" --read-stopped", with: "")
+      #expect(brief.command.allSatisfy { shown.contains("\n       \($0)\n") }, "\(screen)")
     }
     #expect(!screen.contains(#/\n *# (?!on | Began)|\$\{/#), "no comment explains or hides a command:\n\(screen)")
     #expect(screen.ranges(of: "failscope check").count <= 1, "\(screen)")

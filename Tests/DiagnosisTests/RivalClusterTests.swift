@@ -23,13 +23,21 @@ struct RivalClusterTests {
     #expect(report.verdict.clusters?.map(\.status) == [status, status])
   }
 
-  @Test(arguments: ["7", "8"], [false, true])
-  func stoppedSource(system: String, isOtherStopped: Bool) throws {
-    let other = Self.stack("dr", system: system, timeline: 2, isStopped: isOtherStopped)
+  @Test(arguments: ["7", "8"])
+  func stoppedSource(system: String) throws {
+    let other = Self.stack("dr", system: system, timeline: 2)
     let report = try Self.stack("shop", system: "7", timeline: 1, isStopped: true).report(beside: other.answers)
     let start = try #require(report.plan?.first { $0.code == .restartMember })
     let needsDecision = start.commands.first?.contains("if both clusters are meant to take writes") == true
     #expect(needsDecision == (system == "7"))
+  }
+
+  @Test("Whatever the numbers of their timelines, two stopped copies are not both started", arguments: [1, 2, 3])
+  func bothStopped(timeline: Int) throws {
+    let other = Self.stack("dr", system: "7", timeline: timeline, isStopped: true)
+    let report = try Self.stack("shop", system: "7", timeline: 2, isStopped: true).report(beside: other.answers)
+    #expect(report.plan?.contains { $0.code == .restartMember } == false)
+    #expect(report.plan?.first?.summary.hasPrefix("Start only one of the two clusters") == true)
   }
 
   @Test func sourceOfStandbyClusterIsStarted() throws {

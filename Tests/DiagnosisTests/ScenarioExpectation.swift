@@ -57,7 +57,8 @@ struct ScenarioExpectation {
     case "plan": return kinds((report.plan ?? []).map { $0.code.rawValue + ($0.member.map { "=\($0)" } ?? "") })
     case "pastes", "no_pastes", "pastes_at_once", "no_pastes_at_once":
       // What only waits for a value counts, too, unless it has to run at once.
-      let waits = key.hasSuffix("at_once") ? [] : ["failscope check ", "# only after the copy, or if you need none:"]
+      let beforeCure = ["failscope check ", "# only after the copy, or if you need none:", "# only if the count is 0"]
+      let waits = key.hasSuffix("at_once") ? [] : beforeCure
       let blocks = (report.plan ?? []).map { $0.commands.filter { !waits.contains(where: $0.hasPrefix) } }
       let lines = blocks.flatMap { CommandBlock($0).lines }.filter { !$0.hasPrefix("#") }
       return lines.contains { $0.contains(value) } != key.hasPrefix("no_") ? [] : ["\(key) \(value): \(lines)"]

@@ -28,6 +28,6 @@ import Testing
 
   @Test func theExampleTellsTheFailover() throws {
     let output = try runTool([BuiltProgram.products.appending(path: "Headlines").path, sample]).output
-    #expect(output.hasPrefix("The cluster is degraded.\nFailover pg1 → pg2, 36.3 s without writes\nNext: Start pg1"))
+    #expect(output.hasPrefix("The cluster is degraded.\nFailover pg1 → pg2, 36.3 s without writes\nNext: Count the"))
   }
 }

@@ -117,7 +117,11 @@ class PromotedStandbyCluster(StandbyCluster):
             self.assertRegex(start["commands"][0], "^# only if both clusters")
         self.cluster.start_patroni(3, "source")
         self.cluster.await_role(3, "primary")
-        with self.subTest("two primaries get no all-clear"):
-            clusters = self.verdict(status=2)["clusters"]
-            self.assertEqual(sorted(cluster["status"] for cluster in clusters), ["degraded", "unknown"])
-            self.assertIn("split brain", self.check(status=2))
+        with self.subTest("two primaries are a split brain"):
+            self.assertEqual([cluster["status"] for cluster in self.verdict(status=3)["clusters"]], ["outage", "outage"])
+            self.assertRegex(self.check(status=3), "^SPLIT BRAIN")
+        self.cluster.stop_patroni(3, "source")
+        for n in (2, 1):
+            self.cluster.stop_patroni(n)
+        with self.subTest("of two stopped clusters, only the promoted one is started"):
+            self.assertEqual({step["member"] for step in self.plan(status=3)} - {"db2"}, {"db1"})

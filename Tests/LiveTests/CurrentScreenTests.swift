@@ -73,7 +73,7 @@ struct CurrentScreenTests {
   @Test("on a low screen, the first command stands before the explanations")
   func commandInView() throws {
     let state = try ScreenTests.state(at: .recovered)
-    #expect(words(state).contains(/pg2 takes over.*docker start pg1/))
+    #expect(words(state).contains(/pg2 takes over.*failscope check --compose/))
     let tall = ScreenTests.text(state, ViewState(), ScreenSize(columns: 160, rows: 50))
     #expect(tall.contains(/(?s)Cause.*docker start pg1/))
   }

@@ -43,22 +43,22 @@ struct RemedyTests {
     arguments: [
       Place(
         runtime: Runtime(kind: .host, name: "pg1"),
-        reinit: "patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
+        reinit: "patronictl -c /etc/patroni.yml reinit postgres-cluster pg1",
         start: "sudo systemctl start patroni  # on pg1"
       ),
       Place(
         runtime: Runtime(kind: .container, name: "pg1"),
-        reinit: "docker exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
+        reinit: "docker exec -i pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1",
         start: "docker start pg1"
       ),
       Place(
         runtime: Runtime(kind: .composeService, name: "pg1"),
-        reinit: "docker compose exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
+        reinit: "docker compose exec pg2 patronictl -c /etc/patroni.yml reinit postgres-cluster pg1",
         start: "docker compose up --detach --no-deps --no-recreate pg1"
       ),
       Place(
         runtime: Runtime(kind: .pod, name: "pg1"),
-        reinit: "kubectl exec pg2 -- patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force",
+        reinit: "kubectl exec -i pg2 -- patronictl -c /etc/patroni.yml reinit postgres-cluster pg1",
         start: "kubectl describe pod pg1"
       ),
     ]
@@ -68,7 +68,7 @@ struct RemedyTests {
     #expect(sample.failover(.timelineSplit).first(.reinitMember)?.brief?.command == [place.reinit])
     sample.condition = .down
     sample.isAgentAlive = false
-    #expect(sample.failover(.leaderLost).first(.restartMember)?.commands == [place.start])
+    #expect(sample.failover(.leaderLost).first(.restartMember)?.brief?.command == [place.start])
   }
 
   @Test("a proxy whose log never names the new primary may lack it in its configuration")
@@ -86,7 +86,7 @@ struct RemedyTests {
     var sample = ClusterSample(condition: .down)
     sample.isAgentAlive = false
     let advice = sample.failover(.leaderLost)
-    #expect(advice.codes == [.restartMember])
+    #expect(advice.codes == [.salvageDivergedWrites, .restartMember])
     #expect(!sample.failover(.leaderLost, .memberStartFailed, .timelineSplit).has(.reinitMember))
   }
 
@@ -165,8 +165,8 @@ struct RemedyTests {
     let sample = ClusterSample(condition: .down, isPaused: true, isAgentAlive: isAgentAlive)
     let resume = "docker exec pg2 patronictl -c /etc/patroni.yml resume postgres-cluster --wait"
     for advice in [sample.failover(.leaderLost, .clusterPaused), sample.failover(.leaderLost)] {
-      let commands = advice.filter { $0.urgency == .now }.flatMap(\.commands)
-      #expect(commands == (isAgentAlive ? [resume] : ["docker start pg1", resume]))
+      let cures = advice.filter { $0.urgency == .now && $0.code != .salvageDivergedWrites }
+      #expect(cures.flatMap { $0.brief?.command ?? [] } == (isAgentAlive ? [resume] : ["docker start pg1", resume]))
     }
   }
 
@@ -334,11 +334,11 @@ struct RemedyTests {
     #expect(reinit.preconditions.contains { $0.hasPrefix("copy pg1's data directory aside") })
   }
 
-  @Test("a start waits for the copy, unless row counts are all that speaks for it")
-  func rowCountsAlone() {
+  @Test("a start waits for the copy, whether or not a line shows a loss")
+  func copyBeforeStart() {
     var sample = ClusterSample(condition: .down)
     sample.isAgentAlive = false
-    #expect(sample.failover(.leaderLost, .rowCountChanged).codes == [.restartMember])
+    #expect(sample.failover(.leaderLost, .rowCountChanged).codes == [.salvageDivergedWrites, .restartMember])
     #expect(sample.failover(.leaderLost, .writesLost).codes.first == .salvageDivergedWrites)
   }
 

@@ -112,6 +112,10 @@ extension Advice {
     let wasReplaced =
       (incident.oldPrimary == member.name || incident.interimLeaders.contains(member.name))
       && incident.newPrimary != nil && incident.newPrimary != member.name
+    let isKeptOut: Bool = member.isAway || member.isCutOff || member.condition == .startFailed
+    // `check` reports no WAL of a member that has none beyond the fork.
+    let hasNothingOfItsOwn: Bool =
+      incident.isLossRuledOut || member.hasNeverWritten || context.isAsked && member.wal == nil
     return RepairState(
       codes: codes(about: member.name),
       condition: member.condition,
@@ -129,7 +133,8 @@ extension Advice {
       isLoginRefused: member.isLoginRefused,
       cannotConnect: member.cannotConnect || member.isStreamRefused,
       cannotFollow: member.cannotFollow,
-      hasCommitsBeyondFork: member.wal?.hasCommits
+      hasCommitsBeyondFork: member.wal?.hasCommits,
+      isLossOpen: isKeptOut && !hasNothingOfItsOwn
     )
   }
 

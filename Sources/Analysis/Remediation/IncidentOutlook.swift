@@ -11,7 +11,9 @@ struct IncidentOutlook: Hashable, Sendable {
   var lostWrites: LostWritesVerdict = .unknown
   /// Whether two primaries are possible, and no line proves them.
   var isDualInDoubt = false
-  /// Whether the new primary is shown to have the writes of all clients, whatever their sessions had set.
+  /// Whether the new primary is shown to have the confirmed writes of all clients.
+  var isLossRuledOut: Bool = false
+  /// The same, whatever their sessions had set.
   var isAllWALHandedOver = false
   var oldPrimary: String?
   var newPrimary: String?
@@ -73,9 +75,8 @@ extension IncidentOutlook {
       findings: findings,
       lostWrites: incident.impact.lostWrites.verdict,
       isDualInDoubt: incident.impact.dualPrimary == .possible,
-      isAllWALHandedOver: incident.impact.lostWrites.verdict == .none
-        && incident.impact.lostWrites.scope == .allClients && incident.interimLeaders == nil
-        && !incident.impact.lostWrites.assumesFlushedCommits,
+      isLossRuledOut: incident.isLossRuledOut,
+      isAllWALHandedOver: incident.isLossRuledOut && !incident.impact.lostWrites.assumesFlushedCommits,
       oldPrimary: facts.oldPrimary,
       newPrimary: facts.newPrimary,
       interimLeaders: incident.interimNames,
@@ -168,4 +169,10 @@ extension IncidentOutlook {
 
 extension Incident {
   var interimNames: [String] { interimLeaders?.compactMap(\.member) ?? [] }
+}
+
+extension Incident {
+  fileprivate var isLossRuledOut: Bool {
+    impact.lostWrites.verdict == .none && impact.lostWrites.scope == .allClients && interimLeaders == nil
+  }
 }

@@ -17,7 +17,10 @@ extension Advice {
     func members(_ code: RemedyCode) -> [String?] { steps.filter { $0.code == code }.map(\.member) }
     func has(_ code: RemedyCode) -> Bool { steps.contains { $0.code == code } }
     let fencedPods = members(.fenceOldPrimary).filter { $0.map(context.member)?.runtime.kind == .pod }
-    let copied = members(.salvageDivergedWrites)
+    let copies: [GuardedStep] = steps.filter { step in
+      step.code == .salvageDivergedWrites && !step.commands.contains { $0 == commands.countingCheck }
+    }
+    let copied = copies.map(\.member)
     let mayOthersRun =
       context.members.contains { $0.name != context.leader && !$0.runtime.isHalted } || context.members.count < 2
     let hasRival = mayOthersRun && !context.isStackStopped
@@ -51,7 +54,7 @@ extension Advice {
       case .investigateCrash: .disk
       case .reinitMember where step.member == nil: .copiedMembers
       case _ where step.member == nil || step.member == context.leader: .server
-      case .salvageDivergedWrites: .copies
+      case .salvageDivergedWrites where copies.contains(step): .copies
       default: copied.contains(step.member) ? .copiedMembers : .members
       }
     }

@@ -56,15 +56,13 @@ package struct Planner {
       known.filter(\.isDue).compactMap { advice.guarded($0.step) } + due.filter { !searches.contains($0) }
     )
     let lasting = lastingTroubles(besides: steps)
-    let optional = steps.filter { $0.purpose == .optional }.map(advice.written)
     var plan = steps.map(advice.written)
     let further = lasting.map(\.step).filter { !plan.contains($0) }
     plan.insert(contentsOf: further, at: plan.lastIndex { $0.urgency == .now }.map { $0 + 1 } ?? 0)
-    let needed = plan.filter { !optional.contains($0) }
     // A step that cannot help the clients does not answer their trouble, and comes after the look.
     let besideClients: [RemedyCode] = InspectCluster.besideClients + (isClientStuck ? [.fixKnownProblem] : [])
     var look = InspectCluster.closingLook(
-      after: needed.filter { !areClientsInDoubt || !besideClients.contains($0.code) },
+      after: plan.filter { !areClientsInDoubt || !besideClients.contains($0.code) },
       isTroubleOpen: report.isTroubleOpen || areClientsInDoubt,
       in: advice
     )
@@ -88,7 +86,7 @@ package struct Planner {
       report.incidents[index].remediation = shares[incident.id, default: []].followed(by: incident.remediation)
     }
     report.remediation = shares[nil, default: []].followed(by: report.remediation)
-    report.plan = plan.filter { !optional.contains($0) }
+    report.plan = plan
     if let deciding = ruled.deciding { lines.mark(deciding, in: &report) }
   }
 
@@ -132,7 +130,12 @@ extension Advice {
   /// A copy is as urgent as the step that waits for it, such as a repair of the network or the end of a pause.
   fileprivate func hasteningAwaitedCopies(among all: [GuardedStep]) -> [GuardedStep] {
     var awaited: Set<String?> = []
-    for case .dataIsCopied(let member, _) in due(among: all).flatMap(\.step.conditions) { awaited.insert(member) }
+    for condition in due(among: all).flatMap(\.step.conditions) {
+      switch condition {
+      case .dataIsCopied(let member, _), .commitsAreCounted(let member): awaited.insert(member)
+      default: break
+      }
+    }
     return all.map { copy in
       copy.code == .salvageDivergedWrites && awaited.contains(copy.member) ? copy.hastened : copy
     }

@@ -10,7 +10,6 @@ import Remediation
 struct ClusterKin {
   private var name: String?
   private var identifiers: Set<String> = []
-  private var timeline: Int?
   private var primary: String?
   private var period: Window = .always
   private var isStandbyCluster: Bool
@@ -29,7 +28,6 @@ struct ClusterKin {
     self.init(lines)
     name = answers.cluster
     identifiers = Set(answers.members.compactMap(\.data?.systemIdentifier))
-    timeline = answers.members.compactMap(\.data?.timeline).max()
     primary = answers.members.first { $0.server?.facts?.isInRecovery == false || $0.isBusyPrimary }?.name
     let hasStandbyLeader: Bool = answers.members.contains { $0.agent?.facts?.role == "standby_leader" }
     isStandbyCluster = hasStandbyLeader || isStandbyCluster && primary == nil
@@ -50,19 +48,28 @@ struct ClusterKin {
     let suspects: [Int] = all.indices.filter { all[$0].wasPromoted || !all[$0].identifiers.isEmpty }
     return all.indices.map { own in
       let others: [Int] = all[own].wasPromoted || !all[own].identifiers.isEmpty ? Array(all.indices) : suspects
-      return others.filter { $0 != own }.firstNonNil { all[own].rival(all[$0]) }
+      return others.filter { $0 != own }.firstNonNil { all[own].rival(all[$0], isOnlyOther: all.count == 2) }
     }
   }
 
-  private func rival(_ other: ClusterKin) -> Rival? {
+  /// Each side numbers its own timelines, so their numbers do not tell which has taken over.
+  private func rival(_ other: ClusterKin, isOnlyOther: Bool) -> Rival? {
     guard !isStandbyCluster, !other.isStandbyCluster, sharesData(with: other) else { return nil }
     let cluster: String = other.name.map { "the cluster \($0)" } ?? "another cluster"
-    let data: String = identifiers.isEmpty || other.identifiers.isEmpty ? "what may be the same data" : "the same data"
-    if let writer = other.primary {
-      return Rival("\(writer) of \(cluster) accepts writes on a copy of \(data)", isBesidePrimary: primary != nil)
+    let isIdentified: Bool = !identifiers.isEmpty && !other.identifiers.isEmpty
+    let data: String = isIdentified ? "the same data" : "what may be the same data"
+    guard let writer = other.primary else {
+      let standing: Rival.Standing = .stopped(hasTakenOver: wasPromoted && !other.wasPromoted)
+      return primary == nil ? Rival("\(cluster) has a copy of \(data), and no primary either", standing) : nil
     }
-    guard primary == nil, isSucceeded(by: other) else { return nil }
-    return Rival("\(cluster) has a later timeline of \(data)", isBesidePrimary: false)
+    if let primary, wasPromoted || other.wasPromoted, isIdentified || isOnlyOther {
+      let (promoted, source): (String, String) = wasPromoted ? (primary, writer) : (writer, primary)
+      return Rival("\(promoted) leads a promoted standby cluster, while \(source) is still a primary", .splitBrain)
+    }
+    return Rival(
+      "\(writer) of \(cluster) accepts writes on a copy of \(data)",
+      primary == nil ? .writing : .besidePrimary
+    )
   }
 
   /// Logs and stopped containers tell no identifier, so the promotion of a standby cluster has to do.
@@ -71,10 +78,5 @@ struct ClusterKin {
       return !identifiers.isDisjoint(with: other.identifiers)
     }
     return (wasPromoted || other.wasPromoted) && period.overlaps(other.period)
-  }
-
-  private func isSucceeded(by other: ClusterKin) -> Bool {
-    guard let later = other.timeline, let timeline else { return other.wasPromoted }
-    return later > timeline
   }
 }

@@ -23,6 +23,7 @@ extension CorrelatedLog {
     guard let end = grounds.end else { return nil }
     let endedLogs = end.members.compactMap { openTrouble(aboutEndedLogOf: $0.name) }
     guard ![.healthy, .recovered].contains(report.verdict.status) else { return endedLogs.first }
+    if report.verdict.isSplitBrain { return OpenTrouble(report.verdictParts.title) }
     let silences = end.members.compactMap { $0.agent?.value == .silent ? $0.agent?.evidence : nil }
     // While writes are in doubt, the verdict does not look at the standbys.
     let silent = end.isAtWork ? [] : end.memberReservations.filter { silences.contains($0.evidence) }

@@ -19,11 +19,20 @@ struct CommandWriter {
   }
 
   /// The command that asks the running cluster; nil if it cannot be asked.
-  var check: Command? {
+  var check: Command? { checkArguments.map { Command(CommandBlock.checking($0), .reads) } }
+
+  /// One that also reads the WAL in stopped containers.
+  var countingCheck: Command? {
+    checkArguments.map { arguments in
+      let needsOption: Bool = arguments.contains("--compose") && !arguments.contains("--read-stopped")
+      return Command(CommandBlock.checking(arguments + (needsOption ? ["--read-stopped"] : [])), .reads)
+    }
+  }
+
+  private var checkArguments: [String]? {
     let given = context.origin.access.check
     let arguments = given.isEmpty ? context.checkArguments : given
-    guard context.manager == .patroni, !arguments.isEmpty else { return nil }
-    return Command(CommandBlock.checking(arguments), .reads)
+    return context.manager == .patroni && !arguments.isEmpty ? arguments : nil
   }
 
   /// The same, unless it has just been run.

@@ -35,6 +35,8 @@ struct RepairState: Hashable, Sendable {
   var cannotFollow: Bool = false
   /// By its WAL, which overrules what the log suggests; nil if that was not read.
   var hasCommitsBeyondFork: Bool?
+  /// Whether it waits for a person to bring it back, and nothing proves that its successor has all of its commits.
+  var isLossOpen: Bool = false
 
   /// Findings that mean that the member cannot follow the leader with its own data.
   static let unusableData: Set<FindingCode> = [
@@ -82,10 +84,8 @@ struct RepairState: Hashable, Sendable {
       !codes.isDisjoint(with: [.timelineSplit, .rewindImpossible, .rewindFailed]) || condition == .diverged
     if isSplit, !isSplitHarmless { return true }
     if codes.contains(.standbyAhead) || condition == .primary { return true }
-    // No stream or rewind has shown that a crashed primary had sent all of its WAL.
-    let isUnchecked = lostWrites == .unknown && condition == .startFailed && codes.contains(.uncleanStop)
     let mayMiss =
-      lostWrites == .confirmed || lostWrites == .possible || isUnchecked
+      lostWrites == .confirmed || lostWrites == .possible || isLossOpen && !isSplitHarmless
       || !codes.isDisjoint(with: [.dualPrimary, .writesLost, .writesAtRisk])
     return mayMiss && (isOldPrimary || isSplit)
   }

@@ -32,7 +32,7 @@ extension Advice {
   /// What is not shown becomes a condition of the step, and what the cluster has answered is no condition any more.
   /// Nil for a step that would disturb what the report calls well.
   func guarded(_ unguarded: Step) -> GuardedStep? {
-    guard !assurance.contradicts(unguarded) else { return nil }
+    guard !assurance.contradicts(unguarded), !startsBesideStoppedRival(unguarded) else { return nil }
     var step = unguarded
     step.conditions.removeAll(where: isAnswered)
     if let harm = step.code.definition.kind.harm, let condition = openCondition(for: harm, of: step) {
@@ -104,32 +104,31 @@ extension Advice {
     case .restartMember, .reinitMember, .rewindMember, .rebuildDataDirectory: break
     default: return
     }
-    if step.code == .restartMember, endangered.contains(where: isWorthCounting) {
-      step.conditions.append(.precaution("to count them first, repeat the check with --read-stopped"))
-    }
     for member in endangered where member.name != context.leader && plan(for: member).contains(.salvage) {
-      guard state(of: member).hasSignOfLostWrites else {
-        step.conditions.append(.copyIsConsidered(member.name))
+      guard SalvageDivergedWrites.count(for: member, in: self) == nil else {
+        step.conditions.append(.commitsAreCounted(member.name))
         continue
       }
       let isCopyIncomplete = DataCopy(of: member).commands.contains(where: commands.isIncomplete)
-      let needsPerson = isCopyIncomplete || step.code == .reinitMember
+      let needsPerson = isCopyIncomplete || step.code == .reinitMember || !state(of: member).hasSignOfLostWrites
       step.conditions.insert(.dataIsCopied(member.name, needsPerson: needsPerson), at: 0)
     }
   }
 
-  /// Whether a start may discard commits that no step copies, and that `check` could still count.
-  private func isWorthCounting(_ member: MemberOutlook) -> Bool {
-    let state = state(of: member)
-    return member.wal?.needsPermission == true && state.isOldPrimary && !state.hasSignOfLostWrites
-      && !past(of: member.name).isAllWALHandedOver
+  /// Of two stopped clusters with the same data, only the one that is known to have taken over is started.
+  private func startsBesideStoppedRival(_ step: Step) -> Bool {
+    step.code == .restartMember && context.rival?.standing == .stopped(hasTakenOver: false)
   }
 
   /// Whatever gives this cluster a primary again makes a second one, as no lock spans two scopes.
   private func waitForDecisionOnRival(_ step: inout Step) {
-    guard let rival = context.rival, !rival.isBesidePrimary, step.acts else { return }
-    step.conditions.append(.decision("if both clusters are meant to take writes"))
-    let risk: String = "With a primary here, there would be two: \(rival.clause)."
+    guard let rival = context.rival, step.acts else { return }
+    switch rival.standing {
+    case .splitBrain, .besidePrimary: return
+    case .writing: step.conditions.append(.decision("if both clusters are meant to take writes"))
+    case .stopped: step.conditions.append(.decision("if the other cluster stays stopped"))
+    }
+    let risk: String = "With a primary in both clusters, there would be two: \(rival.clause)."
     step.risk = [risk, step.risk].sentences
   }
 

@@ -41,10 +41,17 @@ extension InspectCluster {
   static func decisionOnRival(in advice: Advice) -> Step? {
     guard let rival = advice.context.rival else { return nil }
     let choice: String =
-      rival.isBesidePrimary
-      ? "Unless one is a deliberate clone, send all clients to one of the two primaries, stop the other cluster, and "
-        + "copy its data aside."
-      : "If the other cluster has taken over, leave this one stopped, and rebuild it as a standby cluster."
+      switch rival.standing {
+      case .splitBrain:
+        "Send all clients to one of the two primaries, stop the other cluster, and copy its data aside."
+      case .besidePrimary:
+        "Unless one is a deliberate clone, send all clients to one of the two primaries, stop the other cluster, and "
+          + "copy its data aside."
+      case .writing: "If the other cluster has taken over, leave this one stopped, and rebuild it as a standby cluster."
+      case .stopped:
+        "Start only one of the two clusters: the one that took the last writes. Check it by itself for the steps, and "
+          + "rebuild the other as a standby cluster."
+      }
     return Step(code: code, urgency: .now, summary: choice, answers: [.dualPrimary])
   }
 

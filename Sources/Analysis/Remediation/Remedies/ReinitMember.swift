@@ -21,11 +21,10 @@ enum ReinitMember: DataReplacement {
     let state = advice.state(of: member)
     let name = member.isNameGuessed ? nil : Unnamed.name(member.name)
     // patronictl asks before it deletes what may be the only copy of confirmed writes, or may be sound.
-    let asks =
-      name == nil || state.holdsUniqueWrites && state.hasSignOfLostWrites || !state.isUnusableShown || state.isForeign
+    let asks = name == nil || state.holdsUniqueWrites || !state.isUnusableShown || state.isForeign
     guard let commands = advice.commands.copyAnew(member, asks: asks) else { return nil }
     let isCertain = advice.plan(for: member).isDisjoint(with: state.cannotFollow ? .rebuild : [.restart, .rebuild])
-    let isCopiedFirst = advice.plan(for: member).contains(.salvage) && state.hasSignOfLostWrites
+    let isCopiedFirst = advice.plan(for: member).contains(.salvage)
     let isStartedFirst = state.cannotFollow && member.condition.isStopped && !member.isAgentAlive
     let risk =
       "This destroys \(name.map { $0 + "'s" } ?? "its") data"

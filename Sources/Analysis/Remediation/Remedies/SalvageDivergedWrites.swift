@@ -9,9 +9,9 @@ enum SalvageDivergedWrites: MemberRepair {
   static let meanings: Glossary = #"""
     salvage_diverged_writes: Save the writes that only the old primary has
       What it does: Copies the old primary's data directory and reads its WAL after the timelines split with pg_waldump.
+      If no line points to a loss, failscope check first counts the commits, and advises a copy only if there are any.
       Why it helps: pg_rewind and reinit delete these writes, and they exist nowhere else.
-      When to do it: The old primary has WAL that the new one does not have, two primaries accepted writes, or confirmed
-      writes are missing.
+      When to do it: Before a replaced primary rejoins, unless the log proves that the new one has all of its commits.
       Before and after: The application's owner decides how to merge the rows: both sides may have used the same ids. As
       PostgreSQL's user, unpack the copy into an empty FOLDER. A second archive's folder replaces pg_wal, and copies
       replace links in pg_tblspc. Start it only as follows, without network, subscriptions, archiving or replication.
@@ -70,6 +70,21 @@ enum SalvageDivergedWrites: MemberRepair {
     let overwriting = RepairPlan.destructive.union([.fence, .restore, .restart])
     let isUrgent =
       !advice.plan(for: member).isDisjoint(with: overwriting) || member.isCutOff || member.wal?.hasCommits == true
+    let answers: [FindingCode] = advice.found(
+      [.timelineSplit, .writesLost, .writesAtRisk, .dualPrimary, .rowCountChanged, .standbyAhead, .rewindFailed]
+    )
+    if let count = count(for: member, in: advice) {
+      return Step(
+        code: code,
+        urgency: isUrgent ? .now : .soon,
+        member: member.name,
+        summary: "Count the commits that only \(member.name) has, before it rejoins.",
+        commands: [count],
+        sequels: [Step.Sequel("To copy its data directory", DataCopy(of: member).commands)],
+        verify: ["the count is 0, or its data directory has been copied"],
+        answers: answers
+      )
+    }
     let mayWrite = member.condition == .primary
     let copy = DataCopy(of: member)
     let caveat =
@@ -93,10 +108,13 @@ enum SalvageDivergedWrites: MemberRepair {
           + "commits after the fork",
         "the rows found there are also on \(advice.leaderName), or someone has decided that they are not needed",
       ],
-      answers: advice.found(
-        [.timelineSplit, .writesLost, .writesAtRisk, .dualPrimary, .rowCountChanged, .standbyAhead, .rewindFailed]
-      ),
-      purpose: advice.state(of: member).hasSignOfLostWrites ? .needed : .optional
+      answers: answers
     )
+  }
+
+  /// A copy can take hours, so without a sign of a loss the commits are counted; nil if they have to be copied.
+  static func count(for member: MemberOutlook, in advice: Advice) -> Command? {
+    let mayLearnMore: Bool = !advice.context.isAsked || member.wal?.needsPermission == true
+    return mayLearnMore && !advice.state(of: member).hasSignOfLostWrites ? advice.commands.countingCheck : nil
   }
 }

@@ -8,8 +8,8 @@ enum Condition: Hashable, Sendable {
   case containerRuns(String)
   /// An earlier step copies this member's data. A script waits for a person unless that step can run as it is.
   case dataIsCopied(String, needsPerson: Bool)
-  /// The user has copied this member's data, or needs no copy.
-  case copyIsConsidered(String)
+  /// An earlier step counts the commits that only this member has, and the user has copied them if there are any.
+  case commitsAreCounted(String)
   /// A clause such as "if the maintenance is over", which only a person can judge.
   case decision(String)
   /// The same, for a step whose summary already says it.
@@ -25,7 +25,8 @@ enum Condition: Hashable, Sendable {
   var awaited: String? {
     switch self {
     case .containerRuns(let name): "when \(name) runs"
-    case .dataIsCopied(_, needsPerson: true), .copyIsConsidered: "after the copy, or if you need none"
+    case .dataIsCopied(_, needsPerson: true): "after the copy, or if you need none"
+    case .commitsAreCounted: "if the count is 0, or after the copy"
     case .decision(let clause), .statedDecision(let clause): clause
     case .leaderRuns, .noLeaderBut, .hostAnswers, .dataIsCopied, .proviso, .precaution: nil
     }

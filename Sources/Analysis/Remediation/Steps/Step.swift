@@ -12,8 +12,6 @@ struct Step: Hashable, Sendable {
     case search
     /// It finds the name of the member that a later step repairs.
     case identification
-    /// It stays out of the plan, and the step that it protects against mentions it.
-    case optional
   }
 
   /// An alternative, a later command or a change of a file, which only the full report shows.

@@ -69,7 +69,7 @@ struct StepWriter {
     case .noLeaderBut(let name):
       return "check that no other member leads by now\(how); if one does, copy \(name)'s data aside"
     case .hostAnswers(let name): return "check that \(name)'s host is reachable"
-    case .dataIsCopied(let name, _), .copyIsConsidered(let name):
+    case .dataIsCopied(let name, _), .commitsAreCounted(let name):
       return "copy \(name)'s data directory aside, or decide that nobody needs the writes that exist only there"
     case .decision(let clause): return firstWaiting == nil ? "do this only \(clause)" : nil
     case .proviso(let clause): return "do this only \(clause)"
@@ -114,15 +114,13 @@ struct StepWriter {
     case .leaderRuns: Unnamed.name(context.leader).map { "if \($0) is still the leader" } ?? "if another member leads"
     case .containerRuns(let name): "when \(name) runs"
     case .decision(let clause), .proviso(let clause): clause
-    case .noLeaderBut, .hostAnswers, .dataIsCopied, .copyIsConsidered, .statedDecision, .precaution: nil
+    case .noLeaderBut, .hostAnswers, .dataIsCopied, .commitsAreCounted, .statedDecision, .precaution: nil
     }
   }
 
   private func sentence(for condition: Condition) -> String? {
     switch condition {
-    // The risk of a step for that member has just named its writes.
-    case .copyIsConsidered(step.member): "To keep those, copy its data first."
-    case .copyIsConsidered(let name): "To keep writes that only \(name) has, copy its data first."
+    case .commitsAreCounted: "If the count is not 0, copy the data first."
     case .precaution(let instruction): instruction.capitalised + "."
     default: nil
     }

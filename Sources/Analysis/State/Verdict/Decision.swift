@@ -24,7 +24,7 @@ struct Decision {
     // Without an incident that shows how they parted, the two may lead different clusters.
     split = hasTwoPrimaries ? report.incidents.last(where: \.hasSecondPrimary) : nil
     status =
-      switch (split == nil ? writes : .fail, condition) {
+      switch (split == nil && grounds.primaryOfOtherScope == nil ? writes : .fail, condition) {
       case (.fail, _): .outage
       case (.work, .wrong), (nil, .wrong): .degraded
       case (.work, .notCovered), (nil, .notCovered), (nil, .well): .unknown

@@ -26,6 +26,8 @@ package struct Grounds: Sendable {
   package var past: EarlierParts?
   /// Why lines are missing, as a clause.
   package var whyIncomplete: String?
+  /// A clause about a second primary on the same data, which has a scope and a lock of its own.
+  package var primaryOfOtherScope: String?
 
   package init() {}
 

@@ -22,6 +22,9 @@ extension Verdict {
   }
 
   private static func words(for decision: Decision, on report: Report, _ grounds: Grounds) -> Wording {
+    if let other = grounds.primaryOfOtherScope {
+      return Wording("\(splitBrain): \(other).").titled("Two primaries: \(other).")
+    }
     let showsOnlyLines = decision.status == .unknown && report.incidents.isEmpty && grounds.end?.present == nil
     if showsOnlyLines, let known = report.findings.first(where: \.code.isAnswer) {
       let place = known.member.map { known.summary.contains($0) ? "" : "\($0): " } ?? ""

@@ -7,7 +7,7 @@ struct Summary {
   struct Step {
     let remedy: Remedy
     let brief: Remedy.Brief
-    /// The copy of the data that the step leaves to the user's choice.
+    /// The copy of the data that the step of a stored report leaves to the user's choice.
     var copy: Remedy?
     /// Whether it comes with its cautions and commands; one is never shown without the other.
     var isWhole = true

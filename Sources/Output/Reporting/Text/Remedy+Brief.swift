@@ -37,11 +37,13 @@ extension [Remedy] {
     // A check that follows a start is best run after the last one.
     let checking =
       all.firstIndex { $0.command.first.map(isCheck) == true } ?? all.lastIndex { $0.command.contains(where: isCheck) }
+    // The check that also counts commits serves every step.
+    let widest: String? = all.flatMap(\.command).filter(isCheck).max { $0.count < $1.count }
     var (hints, looks) = (Set<String>(), Set<[String]>())
     return indices.map { index in
       var brief = all[index]
       brief.hints.removeAll { !hints.insert($0).inserted }
-      if index != checking { brief.command.removeAll(where: isCheck) }
+      brief.command = brief.command.compactMap { !isCheck($0) ? $0 : index == checking ? widest : nil }
       if !looks.insert(brief.command).inserted, !self[index].code.isCure { brief.command = [] }
       if index > 0, let member = self[index].member, let previous = self[index - 1].member,
         all[index - 1].text.replacing(previous, with: member) == brief.text

@@ -64,10 +64,24 @@ extension LostWritesReader {
         "\(lag.member ?? "The new primary") was promoted although it had lagged by more than maximum_lag_on_failover."
       }
     }
-    guard let (broken, beat) = facts.tracks.unreplicatedLead(before: change) else { return nil }
+    guard let (broken, beat) = facts.tracks.unreplicatedLead(before: change) else { return unreplayedPeriod(change) }
     return found(.possible, by: [broken, beat]) {
       "\(change.newPrimary) had not replicated since \(broken.at.timeOfDay), and \(change.oldPrimary) still led at "
         + "\(beat.at.timeOfDay)."
+    }
+  }
+
+  /// The new primary replayed nothing from the old one's last seconds, and that one's WAL was discarded.
+  ///
+  /// A database that had been idle for minutes looks the same, and a client that logs its writes tells more.
+  private func unreplayedPeriod(_ change: LeadershipChange) -> LostWrites? {
+    guard let replayEnd, replayEnd.losses.isEmpty, let broken = change.brokenStream,
+      (Slack.report...Horizon.lately).contains(broken.at.seconds(since: replayEnd.printed)),
+      walBytes == nil, let line = facts.first(.forkFound, of: change.oldPrimary, in: sequel(of: change))
+    else { return nil }
+    return found(.possible, by: [replayEnd.line, broken, line]) {
+      "Commits from \(replayEnd.printed.timeOfDay.prefix(8)) to \(broken.at.timeOfDay.prefix(8)) are likely lost: "
+        + "\(change.newPrimary) replayed none of that time, and \(discarded(by: line, at: line[.lsn]))."
     }
   }
 
