@@ -102,6 +102,6 @@ extension CorrelatedLog {
       return outages.isEmpty ? incident.newPrimary != nil : outages.contains { $0.observedBy != .client }
     }
     return isVague || conditions.untimedClientFailure != nil || conditions.lostEntrance != nil
-      || undatedIncident(besides: incidents, in: nil) != nil
+      || undatedIncident(besides: incidents) != nil
   }
 }

@@ -52,14 +52,9 @@ struct DiagnosisStages: ReadsObservations {
     var values = SettingValues(observed: earlier == nil ? settings : known, hypotheses: options.hypotheses)
     if cluster.dcs == "zookeeper" { values.longestTTL = Double(ZooKeeperDefaults.longestSession) }
 
-    return facts.map {
-      IncidentAnalyst(
-        facts: $0,
-
-        clusterName: cluster.name ?? earlier?.clusterName,
-        values: values,
-        options: options
-      )
+    let taken = Set(options.precedents.map(\.incident.id))
+    return zip(facts, IncidentIDs(tracks).ids(of: facts, besides: taken)).map {
+      IncidentAnalyst(facts: $0, id: $1, values: values, options: options)
     }
   }
 

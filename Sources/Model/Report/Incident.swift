@@ -1,5 +1,5 @@
 public struct Incident: Codable, Hashable, Sendable {
-  /// Derived from cluster, kind and start, so it is the same in every run.
+  /// The same in every run, also when the log has grown.
   public var id: String
   /// Names a change of leader whichever other sources were read; nil for other incidents.
   public var key: String?
@@ -91,7 +91,12 @@ public struct Incident: Codable, Hashable, Sendable {
     self.remediation = remediation
   }
 
-  /// The id of an incident, which depends only on cluster, kind and start.
+  /// The id of an incident that follows a line, by that line's source and its time as printed.
+  package static func identifier(after printed: Int64, in source: String) -> String {
+    "incident-" + stableDigest("\(source)|\(printed)")
+  }
+
+  /// The id of an incident whose kind and start no later line changes, such as a lasting trouble.
   public static func identifier(cluster: String?, kind: IncidentKind, startedAt: Instant) -> String {
     "\(kind.rawValue)-" + stableDigest("\(cluster ?? "")|\(kind.rawValue)|\(startedAt.rfc3339)")
   }

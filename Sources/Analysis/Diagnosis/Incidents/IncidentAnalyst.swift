@@ -5,7 +5,7 @@ struct IncidentAnalyst: Sendable {
   let facts: IncidentFacts
   /// Its range of the timeline, which is told once the incident is known.
   var rows: [TimelineEntry] = []
-  let clusterName: String?
+  let id: String
   let values: SettingValues
   let options: CorrelationOptions
 
@@ -57,7 +57,7 @@ struct IncidentAnalyst: Sendable {
     var (known, downtime) = (impact, path.segments())
     if let sequel, sequel.hasEndedUnseen, let end = sequel.end { Self.bound(&known, &downtime, by: end) }
     var incident = Incident(
-      id: Incident.identifier(cluster: clusterName, kind: facts.kind, startedAt: facts.start),
+      id: id,
       kind: facts.kind,
       status: sequel?.end == nil ? facts.status : .resolved,
       severity: severity(impact, rootCause.code),

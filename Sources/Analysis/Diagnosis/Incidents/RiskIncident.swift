@@ -77,7 +77,8 @@ extension RiskSpan {
     case .dcsContact: "The requests of \(risk.subject) to the DCS kept failing."
     case .dcsMember: "\(risk.subject) stopped, or the other members could not reach it."
     case _ where refusesWrites:
-      "The leader itself refused writes as read-only, as it does with default_transaction_read_only."
+      "The leader itself refused writes as read-only: the application began a read-only transaction, or "
+        + "default_transaction_read_only is on."
     default: "\(risk.subject) stopped."
     }
   }
@@ -124,7 +125,7 @@ extension RiskSpan {
   private var expiresQuietly: Bool { repair == nil }
 
   /// Without remedies; `meaning` is that of its most telling line.
-  package func incident(in cluster: String?, meaning: String?) -> Incident {
+  package func incident(meaning: String?) -> Incident {
     let (title, code) = (words.title.capitalised, words.cause)
     let explanation = earlier?.rootCause.explanation ?? (refusesWrites ? nil : meaning) ?? sign
     let ending = end.map {
@@ -136,7 +137,7 @@ extension RiskSpan {
     var finding = reservation
     finding.summary = finding.summary.capitalised
     finding.evidence += [repair].compacted()
-    let name = "\(cluster ?? "")|\(risk.code.rawValue)|\(risk.subject)"
+    let name = "|\(risk.code.rawValue)|\(risk.subject)"
     var incident = Incident(
       id: earlier?.id ?? Incident.identifier(cluster: name, kind: .lastingTrouble, startedAt: began),
       kind: .lastingTrouble,

@@ -4,7 +4,7 @@ extension CorrelatedLog {
   /// What a proxy without times proves and no dated incident accounts for, as an incident without a time or a length.
   ///
   /// `dated` has the incidents of the whole log.
-  package func undatedIncident(besides dated: [Incident], in cluster: String?) -> Incident? {
+  package func undatedIncident(besides dated: [Incident]) -> Incident? {
     let landmarks = conditions.undatedLandmarks
     // Any trouble of the primary may have cost the proxy its server, and more than once.
     let outages = dated.filter { $0.kind != .replicaOutage && $0.kind != .lastingTrouble }
@@ -30,8 +30,8 @@ extension CorrelatedLog {
       cause.conclusion = cause.explanation
     }
     return Incident(
-      // The log's beginning tells clusters apart that have no name, and stays the same while the log grows.
-      id: Incident.identifier(cluster: cluster, kind: .routingOutage, startedAt: log.firstAt - Slack.tick),
+      // The log's beginning tells clusters apart, and stays the same while the log grows.
+      id: Incident.identifier(cluster: nil, kind: .routingOutage, startedAt: log.firstAt - Slack.tick),
       kind: .routingOutage,
       status: .resolved,
       severity: .warning,

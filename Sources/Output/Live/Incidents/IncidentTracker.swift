@@ -80,17 +80,13 @@ struct IncidentTracker: Sendable {
 
   /// How much two incidents differ, in seconds; nil if they cannot be the same.
   ///
-  /// An ongoing incident overlaps all later ones, so the start time counts for more than the kind.
+  /// An incident has another id if it was joined with an earlier one, or is from a stored state with other lines.
   private func distance(_ tracked: TrackedIncident, _ reported: Incident) -> Double? {
     if tracked.id == reported.id { return -1 }
     let mayBecome = tracked.incident.isOfStatus || [nil, tracked.incident.risk?.code].contains(reported.risk?.code)
     guard mayBecome, Self.overlap(tracked.incident, reported) else { return nil }
-    let distance = abs(tracked.incident.startedAt.seconds(since: reported.startedAt))
-    return tracked.incident.kind == reported.kind ? distance : distance + Self.kindPenalty
+    return abs(tracked.incident.startedAt.seconds(since: reported.startedAt))
   }
-
-  /// Seconds added to the distance between incidents of different kinds.
-  private static let kindPenalty = 60.0
 
   private static func overlap(_ left: Incident, _ right: Incident) -> Bool {
     let tolerance = 5.0

@@ -3,8 +3,6 @@ public import Model
 /// An incident whose id stays the same while more becomes known about it.
 public struct TrackedIncident: Sendable, Hashable, Codable {
   /// The id with which it was opened.
-  ///
-  /// The id in reports contains kind and start, which may change as more lines arrive.
   public let id: String
   /// 1 when it was opened, and one more with each change.
   public internal(set) var revision = 1

@@ -14,7 +14,7 @@ extension Redactor {
     self.init(plan: plan, names: names)
   }
 
-  /// Redacts all texts of the report, and derives incident ids from the redacted names.
+  /// Redacts all texts of the report; without names, its incidents get other ids.
   public func redacted(_ report: Report) -> Report {
     var (cache, lines) = (RedactionCache(), RedactionCache())
     var redacted = report
@@ -47,13 +47,10 @@ extension Redactor {
       }
     }
     // An id that was derived from a name would let a reader test guesses of it.
-    let cluster = redacted.cluster.name
-    guard cluster != report.cluster.name else { return redacted }
-    for (index, incident) in redacted.incidents.enumerated() {
-      let nameless = Incident.identifier(cluster: nil, kind: incident.kind, startedAt: incident.startedAt)
-      if incident.id == nameless { continue }
-      let id = Incident.identifier(cluster: cluster, kind: incident.kind, startedAt: incident.startedAt)
-      redacted.incidents[index].id = id
+    for (index, incident) in redacted.incidents.enumerated() where hidesNamesOfServers {
+      let subject: String =
+        "\(redacted.cluster.name ?? "")|\(incident.risk?.code.rawValue ?? "")|\(incident.risk?.subject ?? "")"
+      redacted.incidents[index].id = Incident.identifier(after: incident.startedAt.milliseconds, in: subject)
     }
     return redacted
   }
