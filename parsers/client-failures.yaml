@@ -18,7 +18,7 @@ traits:
     near_misses: ['FATAL:  terminating connection due to conflict with recovery', 'order 53300: not found', 'zip code 53100']
   - trait: login_refused
     events: [client.failed, client.write_failed, client.read_failed, client.connect_failed]
-    pattern: '(?<value>(?:\w+ authentication failed for user|no pg_hba\.conf entry for|pg_hba\.conf rejects|permission denied for database|too many connections for (?:role|database)) [^\n]{1,120}|(?:role|database) \\?"[^"\n]{1,64}" (?:does not exist|is not permitted to log in|is not currently accepting connections)|(?<=failed: )FATAL:  [^\n]{1,120}|(?:SASL authentication failed|no such (?:user|database))\b(?=.{0,40}08P01)|(?:(?i:sql ?state)\W{1,4}|\bcode\W{1,3}["''])(?:28000|28P01|3D000)\b|(?<=\): )(?:28000|28P01|3D000): [^\n]{1,120})'
+    pattern: '(?<value>(?:\w+ authentication failed for user|no pg_hba\.conf entry for|pg_hba\.conf rejects|permission denied for database|too many connections for (?:role|database)) [^\n]{1,120}|(?:role|database) \\?"[^"\n]{1,64}" (?:does not exist|is not permitted to log in|is not currently accepting connections)|(?<=failed: )FATAL:  (?:unrecognized configuration parameter|invalid value for parameter|unsupported startup parameter|SASL authentication failed|no such (?:user|database)|password authentication failed)[^\n]{0,120}|(?:SASL authentication failed|no such (?:user|database))\b(?=.{0,40}08P01)|(?:(?i:sql ?state)\W{1,4}|\bcode\W{1,3}["''])(?:28000|28P01|3D000)\b|(?<=\): )(?:28000|28P01|3D000): [^\n]{1,120})'
     contains: ['authentication failed', 'pg_hba.conf', 'denied for database', 'too many connections for', '" does not exist',
       '" is not', 'failed: FATAL:', '08P01', '28000', '28P01', '3D000']
     examples:
@@ -26,17 +26,18 @@ traits:
       - '{"error":"database \"shop\" does not exist"}'
       - 'connection to server at "haproxy", port 5000 failed: FATAL:  unrecognized configuration parameter "x"'
       - 'Npgsql.PostgresException (0x80004005): 28P01: Passwort-Authentifizierung fehlgeschlagen'
-    near_misses: ['relation "orders" does not exist', 'login failed for user anna']
+    near_misses: ['relation "orders" does not exist', 'login failed for user anna', 'port 5432 failed: FATAL:  tietokanta sammuu']
   - trait: session_ended
     events: [client.failed, client.write_failed, client.read_failed, client.connect_failed]
     pattern: 'terminating connection due to |(?i:sql ?state|code)\W{1,4}(?:57P0[45]|25P0[34])\b'
     contains: ['terminating connection due to', '57P0', '25P0']
     examples: ['FATAL:  terminating connection due to idle-session timeout', '(SQLSTATE 25P04)']
     near_misses: ['(SQLSTATE 25P02)']
-  # A SQLSTATE outside class 08, a driver's mark for an error of the server, or a message that drivers print bare.
+  # 08P01 is PgBouncer's code for everything, and the server's for a wrong number of parameters, so its words decide.
+  # A SQLSTATE outside the rest of class 08, a driver's mark for an error of the server, or a message that drivers print bare.
   - trait: statement_error
     events: [client.failed, client.write_failed, client.read_failed, client.connect_failed]
-    pattern: '(?|(?:\bERROR:  (?=[a-z])|(?:PSQLException|PG::\w+): (?:ERROR|FATAL): +|PostgresException[^:\n]{0,20}: (?!08)|PostgresError: |\bpq: (?!unexpected|could not complete)|(?:psycopg2?\.errors|asyncpg\.exceptions)\.(?!Connection|Protocol|Sqlclient|Sqlserver|Client|InternalClient|Interface|Target|_)\w+: )(?<value>[^\n]{1,200})|(?<value>(?:canceling statement due to|terminating connection due to|duplicate key value|violates (?:[a-z-]+ ){1,2}(?:constraint|security)|deadlock detected|could not serialize access|syntax error at|value too long for|invalid input syntax|numeric field overflow|current transaction is aborted|permission denied for (?:table|schema|sequence|relation)|(?:relation|column) \\?"[^"\n]{1,130}" does not exist)[^\n]{0,120})|(?<value>(?:ERROR|FATAL): [^\n]{1,200}? )?(?:(?i:sql ?state)\W{1,4}|\bcode: '')(?:0[9ABFLPZ]|[2-7][0-9BDF]|P0|XX|F0)[0-9A-Z]{3}\b)'
+    pattern: '(?|(?:\bERROR:  (?=[a-z])|(?:PSQLException|PG::\w+): (?:ERROR|FATAL): +|PostgresException[^:\n]{0,20}: (?!080)|PostgresError: |\bpq: (?!unexpected|could not complete)|(?:psycopg2?\.errors|asyncpg\.exceptions)\.(?!Connection|Sqlclient|Sqlserver|Client|InternalClient|Interface|Target|_)\w+: )(?<value>[^\n]{1,200})|(?<value>(?:canceling statement due to|terminating connection due to|duplicate key value|violates (?:[a-z-]+ ){1,2}(?:constraint|security)|deadlock detected|could not serialize access|syntax error at|value too long for|invalid input syntax|numeric field overflow|current transaction is aborted|permission denied for (?:table|schema|sequence|relation)|(?:relation|column) \\?"[^"\n]{1,130}" does not exist)[^\n]{0,120})|(?<value>(?:ERROR|FATAL): [^\n]{1,200}? )?(?:(?i:sql ?state)\W{1,4}|\bcode: '')(?:(?:0[9ABFLPZ]|[2-7][0-9BDF]|P0|XX|F0)[0-9A-Z]{3}|08P01)\b)'
     contains: ['ERROR:  ', 'PSQLException', 'PG::', 'PostgresE', ' pq: ', 'psycopg', 'asyncpg.exceptions', 'canceling statement',
       'terminating connection', 'duplicate key', 'violates ', 'deadlock detected', 'could not serialize', 'syntax error at',
       'value too long', 'invalid input syntax', 'numeric field overflow', 'transaction is aborted', 'permission denied for',

@@ -87,6 +87,27 @@ messages:
     near_misses:
       - '2025-08-10 21:57:54.204 UTC [33] ERROR:  cannot execute INSERT in a read-only transaction'
       - '2025-08-10 21:57:31,204 ERROR [pool-1-thread-3] shop.OrderStore - Order not saved'
+  - id: write_refused_translated
+    meaning: A write reached a read-only server, such as a standby or a primary that has just been demoted.
+    versions: all
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>[A-Za-z_][\w() ]{0,60}? kann nicht in einer Read-Only-Transaktion ausgeführt werden|в транзакции в режиме "только чтение" нельзя выполнить [A-Za-z_][\w() ]{0,60}?|ne peut pas exécuter [A-Za-z_][\w() ]{0,60}? dans une transaction en lecture seule|no se puede ejecutar [A-Za-z_][\w() ]{0,60}? en una transacción de sólo lectura|non è possibile eseguire [A-Za-z_][\w() ]{0,60}? in una transazione a sola lettura|リードオンリーのトランザクションでは [A-Za-z_][\w() ]{0,60}? を実行できません|(?:不能在只读事务中执行 |不能在一个只读模式的事务中执行)[A-Za-z_][\w() ]{0,60}?|ReadOnlyS(?:ql|QL)Transaction(?:Error)?: (?!(?:ERROR: +)?cannot )[^\n]{1,120})'
+    contains:
+      - 'kann nicht in einer Read-Onl'
+      - 'в транзакции в режиме'
+      - 'dans une transaction en lect'
+      - 'en una transacción de sólo l'
+      - 'in una transazione a sola le'
+      - 'リードオンリーのトランザクションでは'
+      - '不能在只读事务中执行 '
+      - '不能在一个只读模式的事务中执行'
+      - 'ReadOnlySqlTransaction'
+      - 'ReadOnlySQLTransaction'
+    event: client.write_failed
+    set: {reason: read_only}
+    examples:
+      - {line: '2025-08-10 21:57:54.204 ERROR FEHLER:  INSERT kann nicht in einer Read-Only-Transaktion ausgeführt werden', fields: {error: 'INSERT kann nicht in einer Read-Only-Transaktion ausgeführt werden', reason: read_only}}
+    near_misses:
+      - '2025-08-10 21:57:54.204 ERROR FEHLER:  Division durch Null'
   - id: write_refused_by_code
     meaning: A write reached a read-only server, such as a standby or a primary that has just been demoted.
     versions: all
@@ -301,7 +322,7 @@ messages:
   - id: driver_failed
     meaning: An application's driver could not reach PostgreSQL, or lost its connection.
     versions: psycopg 3, asyncpg, pg8000, pgx, ruby-pg, PDO, Prisma, Postgrex, Postgres.js, SQLx, sysbench
-    pattern: '(?:[^\n]*?[^\w\n])??(?<error>connection timeout expired|consuming input failed|the connection is (?:lost|closed)|unexpected connection_lost\(\) call|Connect call failed \(.[\w.:]{1,45}., (?:5[04]\d\d|6432)\)|failed to receive message: [\w /]{1,40}|PG::(?:ConnectionBad|UnableToSend)|(?:SQLSTATE|sqlstate)\W{1,4}08[0P]0\d\]?|the underlying connection is closed|_base\.InterfaceError: connection is closed|Can.t reach database server|Postgrex\.Protocol [^\n]{1,60}(?:failed to connect|disconnected)|PQexec\w*\(\) failed|pg8000\.exceptions\.InterfaceError|psycopg2?\.OperationalError|Connection terminated due to connection timeout|server conn crashed\?|Connection attempt timed out|write CONNECTION_CLOSED|error communicating with database)'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>connection timeout expired|consuming input failed|the connection is (?:lost|closed)|unexpected connection_lost\(\) call|Connect call failed \(.[\w.:]{1,45}., (?:5[04]\d\d|6432)\)|failed to receive message: [\w /]{1,40}|PG::(?:ConnectionBad|UnableToSend)|(?:SQLSTATE|sqlstate)\W{1,4}080\d\d\]?|the underlying connection is closed|_base\.InterfaceError: connection is closed|Can.t reach database server|Postgrex\.Protocol [^\n]{1,60}(?:failed to connect|disconnected)|PQexec\w*\(\) failed|pg8000\.exceptions\.InterfaceError|psycopg2?\.OperationalError|Connection terminated due to connection timeout|server conn crashed\?|Connection attempt timed out|write CONNECTION_CLOSED|error communicating with database)'
     contains:
       - 'connection timeout expired'
       - 'consuming input failed'

@@ -369,7 +369,7 @@ troubles:
   - id: write_on_standby
     messages: [read_only_transaction, during_recovery, write_mode_refused]
     rank: symptom
-    advice: Run `SELECT pg_is_in_recovery()` over the client's route. If true, send writes to the leader (health check /primary, or target_session_attrs=read-write) and renew pooled connections; if false, check default_transaction_read_only.
+    advice: Run `SELECT pg_is_in_recovery()` over the client's route. If true, send writes to the leader (health check /primary, or target_session_attrs=read-write) and renew pooled connections; if false, the application began a read-only transaction, or default_transaction_read_only is on.
   - id: connections_used_up
     session: true
     messages: [too_many_clients, slots_reserved]

@@ -145,19 +145,28 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] STATEMENT:  START_REPLICATION SLOT "cdc" LOGICAL 0/5000028'}
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] STATEMENT:  START_REPLICATION SLOT "pg1" 0/3000000 TIMELINE 1'
+  - id: statement_physical
+    meaning: The process that logged an error or another message serves a standby.
+    versions: '13-18'
+    origin: elog.c
+    levels: [STATEMENT, ANWEISUNG, ОПЕРАТОР, INSTRUCTION, SENTENCIA, 语句]
+    pattern: '(?:START_REPLICATION|TIMELINE_HISTORY|BASE_BACKUP) '
+    examples:
+      - {line: '2026-11-23 01:44:04.024 UTC [80] STATEMENT:  START_REPLICATION SLOT "pg1" 0/3000000 TIMELINE 1', real: true}
   - id: statement
     meaning: PostgreSQL logged the SQL statement that caused an error or another message.
     versions: '13-18'
     origin: elog.c
     levels: [STATEMENT, ANWEISUNG, ОПЕРАТОР, INSTRUCTION, SENTENCIA, 语句]
+    private: true
     examples:
-      - {line: '2026-11-23 01:44:04.024 UTC [80] STATEMENT:  START_REPLICATION SLOT "pg1" 0/3000000 TIMELINE 1', real: true}
       - {line: '2025-08-10 21:57:58.721 UTC [33] ANWEISUNG:  SELECT 1'}
   - id: context
     meaning: PostgreSQL logged what it was doing when an error or another message occurred.
     versions: '13-18'
     origin: elog.c
     levels: [CONTEXT, QUERY, LOCATION, BACKTRACE, ZUSAMMENHANG, ANFRAGE, КОНТЕКСТ, ЗАПРОС, CONTEXTE, REQUÊTE]
+    private: true
     examples:
       - {line: '2026-11-23 01:48:50.797 UTC [158] CONTEXT:  while updating tuple (0,2) in relation "test_data"', real: true}
   - id: hint
@@ -173,6 +182,7 @@ messages:
     versions: '13-18'
     origin: elog.c
     levels: [NOTICE]
+    private: true
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] NOTICE:  table "orders" does not exist, skipping'}
   - id: connection_received
@@ -206,6 +216,7 @@ messages:
     pattern: 'duration: \d+\.\d+ ms  (?:statement|execute [^:]{1,200}): (?i:INSERT INTO|UPDATE|DELETE FROM) '
     levels: [LOG]
     event: server.wrote
+    private: true
     examples:
       - {line: '2026-11-23 01:48:26.300 UTC [84] LOG:  duration: 1.204 ms  statement: INSERT INTO orders VALUES (7)'}
     near_misses:
@@ -216,6 +227,7 @@ messages:
     origin: postgres.c
     pattern: 'duration: \d+\.\d+ ms'
     levels: [LOG]
+    private: true
     examples:
       - {line: '2026-11-23 01:48:26.300 UTC [84] LOG:  duration: 1501.892 ms  statement: SELECT pg_sleep(1.5)', real: true}
   - id: statement_logged
@@ -224,6 +236,7 @@ messages:
     origin: postgres.c
     pattern: '(?:statement|execute [^:]{1,200}|fastpath function call): '
     levels: [LOG]
+    private: true
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  statement: SELECT 1'}
   - id: extension
@@ -232,6 +245,7 @@ messages:
     origin: various
     pattern: '(?:AUDIT: (?:SESSION|OBJECT),|TimescaleDB |pg_stat_kcache\.|pg_cron |bgworker |pg_partman)'
     levels: [LOG]
+    private: true
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  AUDIT: SESSION,1,1,READ,SELECT,,,SELECT 1,<not logged>'}
 
@@ -358,13 +372,21 @@ messages:
       - {line: '2025-08-10 21:57:58.721 UTC [33] DETAIL:  Could not read from file "pg_xact/0000" at offset 8192: Input/output error.', fields: {error: 'Could not read from file "pg_xact/0000" at offset 8192: Input/output error', reason: storage}}
     near_misses:
       - '2025-08-10 21:57:58.721 UTC [33] DETAIL:  Could not open file "pg_xact/0000": No such file or directory.'
+  - id: last_commit_detail
+    meaning: A standby has replayed the commits up to this time.
+    versions: '13-18'
+    origin: xlog.c
+    pattern: 'Last completed transaction was at log time (?<time>[0-9A-Za-z:.+/ -]{8,64})\.$'
+    levels: [DETAIL]
+    examples:
+      - {line: '2026-11-23 01:31:55.454 UTC [36] DETAIL:  Last completed transaction was at log time 2026-11-23 01:31:55.448744+00.', fields: {time: '2026-11-23 01:31:55.448744+00'}, real: true}
   - id: detail
     meaning: PostgreSQL added details to an error or another message.
     versions: '13-18'
     origin: elog.c
     levels: [DETAIL, ПОДРОБНОСТИ, DÉTAIL, DETALLE, DETTAGLI, 詳細, 详情]
     examples:
-      - {line: '2026-11-23 01:31:55.454 UTC [36] DETAIL:  Last completed transaction was at log time 2026-11-23 01:31:55.448744+00.', real: true}
+      - {line: '2026-11-23 01:31:55.454 UTC [36] DETAIL:  The postmaster has commanded this server process to roll back the current transaction and exit.'}
 
   # Words for developers
   - id: standby_caught_up

@@ -34,7 +34,7 @@ troubles:
     example: '2025-08-10 21:57:43,740 INFO: Resuming paused WAL replay for PostgreSQL 14+'
   - id: later_commit_replayed
     ends: replay
-    messages: [detail]
+    messages: [last_commit_detail]
     signs: ['^Last completed transaction was at log time']
     rank: harmless
     says: A standby has replayed the commits up to this time.

@@ -77,7 +77,7 @@ struct BusyApplicationTests {
         "probe | \((start + Double(number) * 0.1).rfc3339) \($0)\n"
       }
     }
-    #expect(try failscope("events", input: .text(lines.joined())).output.contains("inserted order 5999"))
+    #expect(try failscope("events --show-secrets", input: .text(lines.joined())).output.contains("inserted order 5999"))
   }
 
   private static let refusal = "psycopg2.OperationalError: server closed the connection unexpectedly"

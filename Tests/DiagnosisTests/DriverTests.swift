@@ -38,6 +38,36 @@ struct DriverTests {
     }
   }
 
+  @Test("A translated error of the server means what the English one does")
+  func translations() throws {
+    let lines = try ["postgresql", "postgresql-translations"].map { try Repository.text("parsers/\($0).yaml") }.joined()
+    let names = "read_only_transaction|session_admin|session_crash|starting_up|system_shutting_down|too_many_clients"
+    let entry = try Regex(
+      "id: (\(names)|password_failed)_(?:de|ru|fr|es|it|ja|zh_cn)\n(?:.*\n)+?.*line: '.*?\\] (.*?)', fields"
+    )
+    let errors = lines.matches(of: entry).map {
+      ($0[1].substring ?? "", ($0[2].substring ?? "").replacing("''", with: "'"))
+    }
+    #expect(errors.count == 49)
+    for (index, (name, error)) in errors.enumerated() where SlowTests.areOn || index.isMultiple(of: 5) {
+      let record = "@t ERROR order not saved: connection to server at \"haproxy\", port 5000 failed: \(error)"
+      let report = try Self.lastMinute(of: record)
+      #expect(report.verdict.status == (name == "password_failed" ? .unknown : .outage), "\(error)")
+    }
+  }
+
+  @Test(
+    "08P01 is an outage only by its words",
+    arguments: [
+      ("FATAL: client_idle_timeout", false), ("ERROR: insufficient data left in message", false),
+      ("FATAL: query_wait_timeout", true), ("FATAL: server conn crashed?", true),
+    ]
+  )
+  func protocolViolation(words: String, isOutage: Bool) throws {
+    let report = try Self.lastMinute(of: "@t ERROR order not saved: \(words) (SQLSTATE 08P01)")
+    #expect((report.verdict.status == .outage) == isOutage)
+  }
+
   @Test("A refused login is no outage and no all-clear", arguments: drivers)
   func refusedLogin(driver: String) throws {
     for situation in Self.logins {

@@ -177,7 +177,7 @@ struct LiveEqualsBatchTests {
       if queues[input].isEmpty { run.endFile(of: input) }
     }
     run.finish()
-    let batch = BatchAnalysis(options: AnalysisOptions(version: "test")).run(paths: [path]).report
+    let batch = BatchAnalysis(options: Self.options).run(paths: [path]).report
     #expect(try json(#require(run.analysis.state.report)) == json(batch))
   }
 
@@ -191,9 +191,16 @@ struct LiveEqualsBatchTests {
     }
     run.endFile(of: 0)
     run.finish()
-    let batch = BatchAnalysis(options: AnalysisOptions(version: "test")).run(paths: [path]).report
+    let batch = BatchAnalysis(options: Self.options).run(paths: [path]).report
     let report = try #require(run.analysis.state.report)
     #expect(try json(report) == json(batch))
+  }
+
+  /// As in a `LiveRun`, whose lines have not passed the mask of `tail`.
+  private static var options: AnalysisOptions {
+    var options = AnalysisOptions(version: "test")
+    options.showsSecrets = true
+    return options
   }
 
   // MARK: Logs that are longer than what is held of them
@@ -202,7 +209,7 @@ struct LiveEqualsBatchTests {
   private static func report(on pieces: [String], window: Int?) -> Report {
     var scanner = InputScanner(input: .standardInput)
     var table = SourceTable()
-    var analysis = Analysis(catalogue: LiveRun.catalogue, options: AnalysisOptions(version: "test"), window: window)
+    var analysis = Analysis(catalogue: LiveRun.catalogue, options: Self.options, window: window)
     for piece in pieces {
       if let batch = scanner.feed(Array(piece.utf8), into: &table) {
         analysis.consume(batch, sources: table.sources)

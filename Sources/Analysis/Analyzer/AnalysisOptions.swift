@@ -26,6 +26,8 @@ public struct AnalysisOptions: Sendable {
   public var configuration: ConfigurationSummary?
   /// Why lines are missing that the reader cannot know of, as a clause; it is asked when they have been read.
   public var whyIncomplete: @Sendable () -> String? = { nil }
+  /// Whether lines keep the words that are not known to be safe, such as the values in a client's statement.
+  public var showsSecrets: Bool = false
   public var keepsRoutine: Bool
   /// In a long log, other routine events are dropped in spite of `keepsRoutine`.
   public var isSelected: @Sendable (Event) -> Bool = { _ in true }

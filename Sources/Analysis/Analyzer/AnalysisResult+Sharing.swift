@@ -4,17 +4,31 @@ package import Reading
 
 /// Only what the report uses leaves the machine: the lines of the cluster's programs, and a client's attempts.
 extension AnalysisResult {
-  /// The events that may be shared; with `allWriters`, also those of a service that only looks like a client.
-  package func sharedEvents(allWriters: Bool = false) -> [TimedEvent] {
+  /// The events that may be shared; `withNeighbours` adds foreign parts, and services that only look like clients.
+  package func sharedEvents(withNeighbours: Bool = false) -> [TimedEvent] {
     let clients = Set(report.input.sources.filter { $0.client != nil }.map(\.name))
+    let foreign: Set<SourceID> = withNeighbours ? [] : foreignSources
     return events.filter { line in
+      guard !foreign.contains(line.event.source) else { return false }
       guard line.event.kind.isOfClient, let source = sources[line.event.source], !clients.contains(source.name) else {
         return true
       }
-      if source.isOfUnknownProgram { return allWriters }
+      if source.isOfUnknownProgram { return withNeighbours }
       // Beside a known program, as in a journal, only the attempts that a parser knows are used.
       return line.event.kind != .clientSucceeded && line.event.kind != .clientFailed
     }
+  }
+
+  /// Those in which all parts are another application's.
+  private var foreignSources: Set<SourceID> {
+    let parts = Dictionary(grouping: report.cluster.parts?.filter { $0.kind != .backend } ?? [], by: \.name)
+    let members = Set(report.input.sources.filter { $0.member != nil }.map(\.name))
+    return Set(
+      sources.indices.map(SourceID.init).filter { id in
+        let name: String = sources[id.index].name
+        return parts[name]?.allSatisfy { $0.placement == .foreign } == true && !members.contains(name)
+      }
+    )
   }
 
   /// The arrivals of those, without the remarks that the report does not quote.
@@ -24,28 +38,62 @@ extension AnalysisResult {
   }
 
   /// Reads the input again if it has a host's journal; pipes must have been saved.
-  func clusterLines() -> ClusterLines {
-    var lines = ClusterLines(events.map(\.event), sources: sources)
-    if sources.contains(where: \.framing.isOfHost) { reread { lines.learn(from: $0) } }
+  func clusterLines(withNeighbours: Bool = false) -> ClusterLines {
+    var lines = ClusterLines(events.map(\.event), sources: sources, without: withNeighbours ? [] : foreignSources)
+    if sources.contains(where: \.framing.isOfHost), let reading { Self.reread(reading) { lines.learn(from: $0) } }
     return lines
   }
 
-  /// Reads the input again for the lines and values that must stay behind, by input.
-  package func withheldLines(allWriters: Bool) -> [Int: UsedLines.Withheld] {
-    guard let catalogue = reading?.1, sources.contains(where: { $0.isOfUnknownProgram || $0.framing.isOfHost }) else {
-      return [:]
-    }
-    let shared: [TimedEvent] = sharedEvents(allWriters: allWriters)
-    let attempts: [Event] = shared.map(\.event).filter(\.kind.isOfClient)
-    var lines = UsedLines(usedArrivals(among: shared), attempts: attempts, besides: clusterLines(), sources, catalogue)
-    reread { lines.take($0) }
+  /// Reads the input again for the lines that must stay behind, by input.
+  package func withheldLines(withNeighbours: Bool) -> [Int: UsedLines.Withheld] {
+    let hasOthers: Bool = sources.contains { $0.isOfUnknownProgram || $0.framing.isOfHost } || !foreignSources.isEmpty
+    guard let reading, hasOthers else { return [:] }
+    let shared: [TimedEvent] = sharedEvents(withNeighbours: withNeighbours)
+    var lines = UsedLines(
+      usedArrivals(among: shared),
+      attempts: shared.map(\.event).filter(\.kind.isOfClient),
+      besides: clusterLines(withNeighbours: withNeighbours),
+      sources,
+      maskedBy: showsSecrets ? nil : reading.catalogue
+    )
+    Self.reread(reading) { lines.take($0) }
     return lines.result
   }
 
-  private func reread(_ take: (borrowing LineBatch) -> Void) {
-    guard let (plan, catalogue) = reading else { return }
-    var reader = LineReader(plan: plan)
-    var first = reader.post(catalogue).1[...]
+  /// Says which lines of an input are wanted, by their numbers.
+  package typealias LineChoice = (_ input: Int, _ number: Int) -> Bool
+
+  /// A function that reads the input again for what is shown of some lines, by input and number. It holds no events.
+  package func editor() -> (LineChoice) -> [Int: [Int: [LineEdit]]] {
+    guard let reading, !showsSecrets else { return { _ in [:] } }
+    let (clusterLines, inputs): (ClusterLines, [Int]) = (clusterLines(withNeighbours: true), sources.map(\.input))
+    return { isWanted in
+      var disclosure = Disclosure(reading.catalogue)
+      var edits: [Int: [Int: [LineEdit]]] = [:]
+      var latest: (input: Int, number: Int)?
+      Self.reread(reading) { batch in
+        for record in batch.lines {
+          guard let input = inputs[SourceID(Int(record.source))], case let number = Int(record.number) else { continue }
+          if let last = latest.take(), last.input == input, last.number + 1 < number {
+            edits[input]?[last.number]?[0].continuation = last.number + 1..<number
+          }
+          guard isWanted(input, number) else { continue }
+          let isOfCluster: Bool = clusterLines.contains(source: record.source, program: record.program)
+          guard let edit = disclosure.shown(record, in: batch, isOfCluster: isOfCluster) else { continue }
+          edits[input, default: [:]][number, default: []].append(edit)
+          latest = (input, number)
+        }
+      }
+      return edits
+    }
+  }
+
+  private static func reread(
+    _ reading: (plan: InputPlan, catalogue: ParserCatalogue),
+    _ take: (borrowing LineBatch) -> Void
+  ) {
+    var reader = LineReader(plan: reading.plan)
+    var first = reader.post(reading.catalogue).1[...]
     while let batch = first.popFirst() ?? reader.next() { take(batch) }
   }
 }

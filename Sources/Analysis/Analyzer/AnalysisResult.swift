@@ -30,6 +30,7 @@ public struct AnalysisResult: Sendable {
   package internal(set) var outlook: Outlook?
   /// For reading the same lines again.
   var reading: (plan: InputPlan, catalogue: ParserCatalogue)?
+  var showsSecrets: Bool = false
   var sourceReports = SourceReports()
   /// Their texts are among the report's warnings.
   var clockWarnings: [ClockWarning] = []

@@ -38,6 +38,21 @@ struct ClusterAnalysis {
     return last
   }
 
+  /// No later stage sees what must not be shown, so no sentence can quote it.
+  mutating func hideUnknownText(in chronology: inout Chronology) {
+    var disclosure = Disclosure(catalogue)
+    let isOfCluster: [Bool] = material.sources.map { $0.outsider == nil }
+    for index in chronology.events.indices {
+      let event: Event = chronology.events[index].event
+      chronology.events[index].event = disclosure.shown(event, isOfCluster: isOfCluster[event.source] ?? true)
+    }
+    for (source, tally) in material.classified.tallies.enumerated() {
+      for (index, sample) in tally.samples.enumerated() {
+        material.classified.tallies[source].samples[index].text = disclosure.shown(sample.text, isOfCluster: true)
+      }
+    }
+  }
+
   // MARK: - The chosen period
 
   /// The lines of the period, and those of an incident that was going on at its start.

@@ -25,7 +25,7 @@ struct DraftReport {
   /// All parts together.
   var report: Report {
     var report = isLast ? past.whole(own) : own
-    let risks = lines.riskIncidents(in: report.cluster.name)
+    let risks = lines.riskIncidents
     if !risks.isEmpty {
       // One that was over in earlier lines may have returned.
       let ids = Set(risks.map(\.id))
@@ -43,7 +43,7 @@ struct DraftReport {
   /// Lines without a time stand at the end of the log, but may tell of any of its stretches.
   private func addUndated(to report: inout Report) {
     let isWhole = since == nil && log.log.firstAt.isDated
-    let incident = isWhole ? log.undatedIncident(besides: report.incidents, in: report.cluster.name) : nil
+    let incident = isWhole ? log.undatedIncident(besides: report.incidents) : nil
     if let incident { report.incidents.insert(incident, at: 0) }
     let told = Set(incident?.timeline ?? [])
     let rows = log.undatedRows.filter { !told.contains($0) }
@@ -64,7 +64,7 @@ struct DraftReport {
 
   /// The past as the next stretch sees it.
   func past(including advised: Report, _ context: AdviceContext) -> Past {
-    let ids = Set(lines.riskIncidents(in: advised.cluster.name).map(\.id))
+    let ids = Set(lines.riskIncidents.map(\.id))
     var next = past
     next.add(own.withLessons(of: advised), risks: advised.incidents.filter { ids.contains($0.id) }, on: log, context)
     return next

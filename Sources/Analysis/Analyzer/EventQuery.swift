@@ -20,7 +20,7 @@ package struct EventQuery: Sendable {
 
   package func events(in result: AnalysisResult) -> [TimedEvent] {
     let members = SourceMembers(result)
-    return result.events.filter { timed in
+    return (result.showsSecrets ? result.events : result.sharedEvents()).filter { timed in
       hasKindAndComponent(of: timed.event)
         && (timed.event.kind != .remark || !kind.isEmpty && !timed.event.text.isEmpty)
         && (member.isEmpty || member.contains { concerns(timed.event, $0, members.member(of: timed.event)) })

@@ -29,6 +29,7 @@ extension AnalysisResult {
     }
     let radius = (0..<Self.mostLines).partitioningIndex { count($0) > Self.mostLines }
     var reader = LineReader(plan: plan)
+    var disclosure = Disclosure(catalogue)
     let (post, batches) = reader.post(catalogue)
     var (first, ahead, posted) = (batches[...], anchors[...], post?.lines[...])
     var omitted: [Int?: [String]] = [:]
@@ -45,7 +46,9 @@ extension AnalysisResult {
         guard record.length > 0, case let source = SourceID(Int(record.source)) else { continue }
         // The page has the events of all other programs in any case.
         guard clusterLines.contains(source: record.source, program: record.program) else { continue }
-        let text = String(decoding: batch.bytes[record.range].prefix(Self.longestLine), as: UTF8.self)
+        let edit: LineEdit? = showsSecrets ? nil : disclosure.shown(record, in: batch, isOfCluster: true)
+        let shown: ArraySlice<UInt8> = edit?.shown[...] ?? batch.bytes[record.range]
+        let text = String(decoding: shown.prefix(Self.longestLine), as: UTF8.self)
         let known = own[source].map { all in all[max(0, all.partitioningIndex { $0.event.arrival > arrival } - 1)] }
         let time = known.flatMap {
           $0.event.arrival == arrival ? $0.at : $0.time(of: text, outer: Stamp(record.outer), near: latest[source])

@@ -5,7 +5,8 @@ extension ParserCatalogue {
   public static var bundled: ParserCatalogue {
     ParserCatalogue(
       definitions: BundledParsers.definitions,
-      tables: BundledParsers.tables
+      tables: BundledParsers.tables,
+      words: KnownWords(hashes: BundledParsers.knownWords)
     )
   }
 }

@@ -87,6 +87,9 @@ struct Pipeline {
     let report = draft.report
     var grounds = draft.isLast ? draft.past.grounds(of: draft.log, in: report) : draft.log.grounds
     grounds.whyIncomplete = draft.whyIncomplete
+    if draft.isLast, let rival = options.rival, rival.standing == .splitBrain {
+      grounds.primaryOfOtherScope = rival.clause
+    }
     return Verdict(on: report, grounds)
   }
 
@@ -116,7 +119,6 @@ struct Pipeline {
     let entries = zip(draft.sources, log.coverage).map(SourceReports.Entry.init)
     let outlook =
       options.keepsOutlook ? Outlook(of: log, report, sources: summaries(of: stretch), after: draft.past.chain) : nil
-    // The ids of incidents rest only on a listing or a file, so that they stay when a mention or an option comes and goes.
     var named = report
     named.cluster.name = options.clusterName ?? report.cluster.name ?? context.clusterName
     let result = AnalysisResult(

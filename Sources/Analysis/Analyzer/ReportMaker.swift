@@ -24,7 +24,7 @@ public struct ReportMaker: Sendable {
     var result = configured.part(of: material, after: history)
     history.describeInput(of: &result)
     result.configuration = configuration.isEmpty ? nil : configuration
-    if result.logs > 1, result.report.verdict.clusters == nil {
+    if result.logs > 1, result.report.verdict.clusters == nil, !result.report.verdict.isSplitBrain {
       let opening = "\(result.logs) separate logs. The worst: "
       let worst = result.report
       result.report.verdict.headline = opening + worst.verdict.headline
@@ -50,7 +50,7 @@ public struct ReportMaker: Sendable {
     }
     result.isPartlyUnread = material.unread > 0 || !result.complaints.isEmpty
     result.complaints = material.complaints + result.complaints
-    result.answers = options.answers
+    (result.answers, result.showsSecrets) = (options.answers, options.showsSecrets)
     result.discarded = history.sightings
     return result
   }
@@ -154,7 +154,7 @@ public struct ReportMaker: Sendable {
     let refusal = heard.dropLinesOfTooManyMembers()
     heard.classified = heard.classified.withoutDuplicates(in: material.sources).withoutCopies(in: material.sources)
     var analysis = ClusterAnalysis(material: heard, catalogue: catalogue, components: components, options: options)
-    let chronology = analysis.chosenPart(
+    var chronology = analysis.chosenPart(
       of: Clocks.chronology(
         of: heard.classified.events,
         readings: heard.classified.readings,
@@ -162,6 +162,7 @@ public struct ReportMaker: Sendable {
         options: options.clocks
       )
     )
+    if !options.showsSecrets { analysis.hideUnknownText(in: &chronology) }
     guard let departure = Departure(in: chronology, sources: material.sources) else {
       var result = analysis.result(of: chronology, after: past)
       result.complaints = refusal.map { [$0] } ?? []

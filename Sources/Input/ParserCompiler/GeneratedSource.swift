@@ -10,14 +10,16 @@ func generatedSource(
   traits: String
 ) -> String {
   let (definitions, tables) = catalogue.compactForm
+  let known: [UInt64] = KnownWords().adding(wordsOf: catalogue).hashes
   // What Swift prints for debugging is a literal, with an escape for all that a source file must not contain.
   return """
     // Generated from the parser files. Do not edit.
 
     extension BundledParsers {
-      /// The compact form that `ParserCatalogue(definitions:tables:)` reads.
+      /// The compact form that `ParserCatalogue(definitions:tables:words:)` reads.
       public static let definitions = \(definitions.debugDescription)
       public static let tables: [UInt64] = words(\(tables.count), in: \(literal(of: tables).debugDescription))
+      public static let knownWords: [UInt64] = words(\(known.count), in: \(literal(of: known).debugDescription))
 
       /// What the kinds of events mean, and which fields they have.
       public static let events = \(events.debugDescription)

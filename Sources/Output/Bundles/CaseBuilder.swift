@@ -19,6 +19,7 @@ package struct CaseBuilder {
     var options = options
     // Whoever opens the bundle reaches the hosts in another way, or not at all.
     for index in options.hosts.indices { options.hosts[index].access = Access() }
+    options.showsSecrets = redaction.showsSecrets
     self.options = options
     self.redaction = redaction
     self.whyIncomplete = whyIncomplete
@@ -78,6 +79,18 @@ package struct CaseBuilder {
     var context: Double?
     var keptLines: Int
     var withheld: Withheld = [:]
+
+    var widened: [[ClosedRange<Int>]] { ranges.map { $0.map { $0.lowerBound - CaseBuilder.leadIn...$0.upperBound } } }
+  }
+
+  /// What the bundle needs of the analysis of all lines; the events are freed before the next analysis.
+  private struct Analysed {
+    let report: Report
+    let configuration: ConfigurationSummary?
+    /// The excerpts to try, and the lines to withhold, in order.
+    var cuts: [Cut] = []
+    let withheld: [Withheld]
+    let edits: (AnalysisResult.LineChoice) -> [Int: [Int: [LineEdit]]]
   }
 
   /// An excerpt to try: line numbers of each input.
@@ -88,9 +101,16 @@ package struct CaseBuilder {
     var folder = try ScratchFolder()
     let plan = InputPlan(logsAt: paths)
     let inputs = try inputs(of: plan, &folder)
-    let (whole, configuration, cuts, withheld) = try analyze(paths, inputs)
-    var selection = try select(from: cuts, inputs, whole, configuration)
-    selection.withheld = try mostWithheld(among: withheld, from: selection, inputs, whole, configuration)
+    let analysed: Analysed = try analyze(paths, inputs)
+    let (whole, configuration) = (analysed.report, analysed.configuration)
+    var selection = try select(from: analysed.cuts, inputs, whole, configuration)
+    selection.withheld = try mostWithheld(among: analysed.withheld, from: selection, inputs, whole, configuration)
+    let read: [RangeSet<Int>] = selection.widened.enumerated().map { input, ranges in
+      RangeSet(ranges.subtracting(selection.withheld[input]?.ranges ?? []).map { Range($0) })
+    }
+    for (input, edits) in analysed.edits({ read.indices.contains($0) && read[$0].contains($1) }) {
+      selection.withheld[input, default: UsedLines.Withheld()].edits = edits
+    }
     selection.keptLines = selection.ranges.enumerated().reduce(0) { count, input in
       input.element.subtracting(selection.withheld[input.offset]?.ranges ?? []).reduce(count) { $0 + $1.count }
     }
@@ -152,11 +172,7 @@ package struct CaseBuilder {
 
   // MARK: - Selecting
 
-  /// The report on all lines, the excerpts to try, and the lines to withhold, in order.
-  ///
-  /// They are all worked out here, so that the events are freed before the next analysis.
-  private func analyze(_ paths: [String], _ inputs: Inputs) throws -> (Report, ConfigurationSummary?, [Cut], [Withheld])
-  {
+  private func analyze(_ paths: [String], _ inputs: Inputs) throws -> Analysed {
     var options = options
     options.window = LogAnalyzer.window
     options.keepsSightings = true
@@ -165,19 +181,22 @@ package struct CaseBuilder {
     guard whole.isRecognised else {
       throw Failure(whole.export == nil ? "no line was recognised, so there is nothing to bundle." : whole.refusal)
     }
-    let hasOtherWriters: Bool = whole.sharedEvents().count < whole.events.count
-    let withheld: [Withheld] = (hasOtherWriters ? [false, true] : [false]).map(whole.withheldLines)
-    guard inputs.isLong || !whole.report.incidents.isEmpty else {
-      return (whole.report, whole.configuration, [], withheld)
-    }
+    let hasNeighbours: Bool = whole.sharedEvents().count < whole.events.count
+    var analysed = Analysed(
+      report: whole.report,
+      configuration: whole.configuration,
+      withheld: (hasNeighbours ? [false, true] : [false]).map(whole.withheldLines),
+      edits: whole.editor()
+    )
+    guard inputs.isLong || !whole.report.incidents.isEmpty else { return analysed }
     let held = whole.events.map { EventPlace($0.event, at: $0.at) }
     let excerpt = try Excerpt(report: whole.report, sources: whole.sources, places: [whole.discarded, held])
-    let cuts = Self.contexts.flatMap { context in
+    analysed.cuts = Self.contexts.flatMap { context in
       (inputs.isLong ? [false, true] : [false]).map { isBrief -> Cut in
         (context, excerpt.lines(counts: inputs.lines, context: context, isBrief: isBrief))
       }
     }
-    return (whole.report, whole.configuration, cuts, withheld)
+    return analysed
   }
 
   /// The smallest excerpt that gives the same report, or for a long log the same incidents.
@@ -202,7 +221,7 @@ package struct CaseBuilder {
     return everything
   }
 
-  /// A service that only looks like a client stays behind, unless its writes have changed the report.
+  /// The lines of other services stay behind, unless the report is another one without them.
   private func mostWithheld(
     among choices: [Withheld],
     from selection: Selection,
@@ -266,8 +285,7 @@ package struct CaseBuilder {
     to name: String,
     in folder: inout ScratchFolder
   ) throws {
-    let widened = selection.ranges.map { $0.map { $0.lowerBound - leadIn...$0.upperBound } }
-    var lines = try file.lines(keeping: widened, without: selection.withheld)
+    var lines = try file.lines(keeping: selection.widened, without: selection.withheld)
     var kept = LineFilter(keeping: selection.ranges[file.input], first: file.firstLine)
     var redactor = LogRedactor(redactor)
     try folder.write(to: name) {

@@ -16,6 +16,7 @@ public struct LineFilter: Sendable {
   private let longestLine: Int
   /// What stands in the place of an emptied line, and what is hidden in a kept one.
   var withheld: UsedLines.Withheld?
+  private var restOfCutLine: Range<Int> = 0..<0
 
   /// `ranges` are sorted line numbers; the first line of the log has the number `first`.
   public init(keeping ranges: [ClosedRange<Int>], first: Int = 1, longestLine: Int = .max) {
@@ -26,7 +27,7 @@ public struct LineFilter: Sendable {
 
   /// Removes and returns the complete lines; with `isLast`, also an unterminated one.
   public mutating func release(isLast: Bool) -> [UInt8] {
-    if isLast, isInside { hideValues() }
+    if isLast, isInside { hideUnknownText() }
     let end = isLast ? bytes.endIndex : lineStart
     lineStart = 0
     let released = Array(bytes[..<end])
@@ -42,7 +43,7 @@ public struct LineFilter: Sendable {
       let end = feed.map { $0 + 1 } ?? block.endIndex
       if isKept { bytes += block[start..<(feed ?? end)].prefix(longestLine - (bytes.count - lineStart)) }
       if feed != nil {
-        hideValues()
+        hideUnknownText()
         bytes.append(0x0A)
         lineStart = bytes.count
       }
@@ -52,18 +53,18 @@ public struct LineFilter: Sendable {
   }
 
   /// In the line that has just been completed.
-  private mutating func hideValues() {
-    guard let values = withheld?.values[first + lines - 1] else { return }
-    var line = Array(bytes[lineStart...])
-    for value in values { value.hide(in: &line) }
+  private mutating func hideUnknownText() {
+    guard isKept, let edits = withheld?.edits[first + lines - 1] else { return }
+    let (line, isWhole): ([UInt8], Bool) = edits.applied(to: bytes[lineStart...])
     bytes.replaceSubrange(lineStart..., with: line)
+    if !isWhole { restOfCutLine = edits[0].continuation }
   }
 
   private mutating func beginLine() {
     let number = first + lines
     lines += 1
     while let range = ranges.first, range.upperBound < number { ranges.removeFirst() }
-    isKept = ranges.first?.contains(number) ?? false
+    isKept = ranges.first?.contains(number) == true && !restOfCutLine.contains(number)
     if !isKept, let substitute = withheld?.times[number] { bytes += substitute.utf8 }
   }
 }

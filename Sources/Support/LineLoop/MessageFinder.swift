@@ -190,7 +190,7 @@ public struct MessageFinder {
     let (head, first) = (tables.head(Int(source.heads[0])), lines[index].range)
     let mayGoOn: Bool = head.isTable && bytes[orZero: first.upperBound] == .lineFeed
     let text: Span<UInt8> = bytes.extracting(droppingFirst: first.lowerBound).extracting(
-      first: mayGoOn ? LineRecord.longestLine : first.count
+      first: mayGoOn ? max(first.count, LineRecord.longestRow) : first.count
     )
     guard let fit = records.match(head, in: text, tables, &source.times), !fit.isOpen, let message = fit.message,
       let count = Self.lineCount(ofRowAt: index, length: fit.length, among: lines, in: bytes)

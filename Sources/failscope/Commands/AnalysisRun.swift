@@ -29,6 +29,7 @@ struct AnalysisRun {
     selection: EventQuery? = nil,
     listsEvents: Bool = false,
     keepsTimelines: Bool = false,
+    showsSecrets: Bool = false,
     pipe: OpenPipe? = nil
   ) throws {
     let (input, reading) = (fetched.input, fetched.reading)
@@ -38,8 +39,10 @@ struct AnalysisRun {
     if let bundle = try fetched.local.onlyBundle.map(CaseBundle.at) {
       self.isIncomplete = isIncomplete
       var lines: [NearbyLine] = []
+      var options: AnalysisOptions = input.analysisOptions(reading, hypotheses: hypotheses)
+      options.showsSecrets = showsSecrets
       self.result = try bundle.replayed(
-        options: input.analysisOptions(reading, hypotheses: hypotheses),
+        options: options,
         period: input.period(in: bundle.report.input),
         runner: Self.caseRunner,
         keepsTimelines: keepsTimelines || listsEvents
@@ -51,7 +54,7 @@ struct AnalysisRun {
     if let selection { (options.keepsRoutine, options.isSelected) = (true, { selection.hasKindAndComponent(of: $0) }) }
     options.keepsTimelines = keepsTimelines || listsEvents
     (options.survey, options.cutsSpans) = (fetched.local.survey, keepsTimelines)
-    options.answers = answers
+    (options.answers, options.showsSecrets) = (answers, showsSecrets)
     options.correlation.countedLosses = LossMemory(fetched)?.counts() ?? []
     period = (options.since, options.until)
     var saved: ScratchFolder? = listsEvents && readable.contains("-") ? try ScratchFolder() : nil

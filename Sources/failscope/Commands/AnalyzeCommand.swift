@@ -100,6 +100,7 @@ struct AnalyzeCommand: ParsableCommand {
       FetchedLogs(input, reading),
       hypotheses: whatIf.flatMap { $0 },
       listsEvents: report.format == .html,
+      showsSecrets: redaction.showSecrets,
       pipe: pipe
     )
     pipe?.finish()

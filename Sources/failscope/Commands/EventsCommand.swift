@@ -42,11 +42,11 @@ struct EventsCommand: ParsableCommand {
   @OptionGroup(title: "Selection")
   var selection: EventSelection
 
-  @Flag(help: "Show passwords and the literals in SQL statements, which are hidden otherwise.")
+  @Flag(help: "Show passwords, SQL statements and clients' data, which are hidden otherwise.")
   var showSecrets = false
 
   func run() throws {
-    let run = try AnalysisRun(FetchedLogs(input, reading), selection: selection.query)
+    let run = try AnalysisRun(FetchedLogs(input, reading), selection: selection.query, showsSecrets: showSecrets)
     let events = selection.query.events(in: run.result)
     if events.isEmpty, !run.result.events.isEmpty {
       let names = run.result.report.cluster.members.map(\.name)

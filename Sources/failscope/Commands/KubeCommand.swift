@@ -80,7 +80,7 @@ struct KubeCommand: ParsableCommand {
       // Standard output is for the report.
       Complaint.write(written.summary)
     }
-    let run = try AnalysisRun(fetched, listsEvents: report.format == .html)
+    let run = try AnalysisRun(fetched, listsEvents: report.format == .html, showsSecrets: redaction.showSecrets)
     try run.writeReport(report, redaction: redaction, input: input)
   }
 }

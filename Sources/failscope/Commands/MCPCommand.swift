@@ -62,7 +62,12 @@ extension MCPCommand: ToolCommands {
     let reading = try ReadingOptions.parse(
       parsers.parserDirectories.map { "--parsers=\($0)" } + request.zones.map { "--timezone=\($0)" }
     )
-    let run = try AnalysisRun(FetchedLogs(input, reading), hypotheses: hypotheses, selection: request.selection)
+    let run = try AnalysisRun(
+      FetchedLogs(input, reading),
+      hypotheses: hypotheses,
+      selection: request.selection,
+      showsSecrets: redaction.showSecrets
+    )
     var result = run.result
     if !result.isRecognised { try run.requireRecognition() }
     result.report.input.warnings += AnalysisRun.complaints(about: reading, in: result)

@@ -92,7 +92,7 @@ struct TimelineCommand: ParsableCommand {
 
   func run() throws {
     try input.refuseOverwriting(output)
-    let run = try AnalysisRun(FetchedLogs(input, reading), keepsTimelines: true)
+    let run = try AnalysisRun(FetchedLogs(input, reading), keepsTimelines: true, showsSecrets: redaction.showSecrets)
     var (report, _, timelines) = redaction.plan.applied(to: run.result)
     try report.choose(incident: incident)
     let hasPeriod = input.since != nil || input.until != nil

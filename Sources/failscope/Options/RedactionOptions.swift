@@ -23,7 +23,7 @@ struct RedactionOptions: ParsableArguments {
   )
   var redactKey: String?
 
-  @Flag(help: "Show passwords and the literals in SQL statements, which are hidden otherwise.")
+  @Flag(help: "Show passwords, SQL statements and clients' data, which are hidden otherwise.")
   var showSecrets = false
 
   mutating func validate() throws {

@@ -69,9 +69,6 @@ struct SecretTests {
       ("{\"statement\":\"UPDATE t SET a = '4711'\",\"pid\":12}", "{\"statement\":\"UPDATE t SET a = '?'\",\"pid\":12}"),
       ("STATEMENT:  SET app.key = '4711'", "STATEMENT:  SET app.key = '?'"),
       ("LOG:  execute <unnamed>: call pay('4711')", "LOG:  execute <unnamed>: call pay('?')"),
-      ("DETAIL:  Key (lower(a::text))=(4711) already exists.", "DETAIL:  Key (lower(a::text))=(?) already exists."),
-      (#"CONTEXT:  COPY people, line 3: "4711,x""#, #"CONTEXT:  COPY people, line 3: "?""#),
-      ("CONTEXT:  unnamed portal parameter $1 = '4711'", "CONTEXT:  unnamed portal parameter $1 = '?'"),
       (#"{"log":"STATEMENT:  SET a = 1\n","time":"21:57"}"#, #"{"log":"STATEMENT:  SET a = ?\n","time":"21:57"}"#),
       (#"{"statement":"\nSET \"a\" = 'x'","pid":1}"#, #"{"statement":"\nSET \"a\" = '?'","pid":1}"#),
       (#"1,"to ""PGPASSWORD=""4711"" x""",2"#, #"1,"to ""PGPASSWORD=""[hidden]"" x""",2"#),
@@ -79,13 +76,6 @@ struct SecretTests {
       ("db?password=4711&sslmode=require", "db?password=[hidden]&sslmode=require"),
       ("Host=pg1;Password=4711;Port=5432", "Host=pg1;Password=[hidden];Port=5432"),
       ("QUERY:  SELECT f($x$4711$x$)", "QUERY:  SELECT f('?')"),
-      ("DETAIL:  Key (email)=(4711@x.org) already exists.", "DETAIL:  Key (email)=(?) already exists."),
-      ("DETAIL:  Failing row contains (4711, x, null).", "DETAIL:  Failing row contains (?)."),
-      ("DETAIL:  parameters: $1 = '4711', $2 = NULL", "DETAIL:  parameters: $1 = '?', $2 = NULL"),
-      (
-        "ERROR:  invalid input syntax for type integer: \"4711\"",
-        "ERROR:  invalid input syntax for type integer: \"?\""
-      ),
     ]
   )
   func literals(_ line: String, _ expected: String) {

@@ -25,8 +25,8 @@ package struct NotableLines {
   }
 
   /// The lasting troubles, without their steps.
-  package func riskIncidents(in cluster: String?) -> [Incident] {
-    risks.map { $0.span.incident(in: cluster, meaning: $0.line?.meaning) }
+  package var riskIncidents: [Incident] {
+    risks.map { $0.span.incident(meaning: $0.line?.meaning) }
   }
 
   package var risks: [(span: RiskSpan, line: Notable?)] {

@@ -13,8 +13,9 @@ extension ParserCatalogue {
   }
 
   /// The compact form is trusted to be well-formed.
-  public init(definitions: String, tables: [UInt64]) {
+  public init(definitions: String, tables: [UInt64], words: KnownWords = KnownWords()) {
     self.tables = ParserTables(words: tables)
+    self.words = words
     var rows = Separator.row.splitting(0..<definitions.utf8.count, of: definitions)[...]
     traits = rows.popFirst().map(definitions.row)?.compactMap(TraitDefinition.init) ?? []
     let ruleCount = rows.popFirst().flatMap { Int(definitions.row($0)[0][0]) } ?? 0
@@ -82,7 +83,7 @@ extension HeadDefinition {
 
 extension MessageDefinition {
   fileprivate var row: [[String]] {
-    let flags = [literals.prefixSuffices, yieldsToEarlier, isHeadless, isBlock].map { $0 ? "+" : "" }
+    let flags = [literals.prefixSuffices, yieldsToEarlier, isHeadless, isBlock, isPrivate].map { $0 ? "+" : "" }
     let prefixes = literals.prefixes.map { String(decoding: $0, as: UTF8.self) }
     return [
       [name, pattern ?? "", meaning, event?.rawValue ?? ""], flags, levels, heads, prefixes, inside, set.texts,
@@ -100,7 +101,7 @@ extension MessageDefinition {
     )
     (pattern, event) = (texts[1].isEmpty ? nil : texts[1], EventKind(rawValue: texts[3]))
     literals = PatternLiterals(prefixes: row[4].map { Array($0.utf8) }, prefixSuffices: flags[0])
-    (yieldsToEarlier, isHeadless, isBlock) = (flags[1], flags[2], flags[3])
+    (yieldsToEarlier, isHeadless, isBlock, isPrivate) = (flags[1], flags[2], flags[3], flags[4])
     (contains, set, keys) = (row[5], [FieldValue](row[6]), [FieldValue](row[7]))
   }
 }

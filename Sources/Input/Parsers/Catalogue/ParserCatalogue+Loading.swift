@@ -14,6 +14,7 @@ extension ParserCatalogue {
     for index in components.indices { diagnostics += components[index].check(rank: rank) }
     if findsLiterals { findLiterals(rank: rank) }
     tables = TableWriter.tables(of: components, troubles: troubles.map(\.rule))
+    if rank < 0 { words = words.adding(wordsOf: self, rank: rank) }
     return diagnostics
   }
 

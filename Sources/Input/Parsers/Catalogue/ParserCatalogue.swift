@@ -9,6 +9,7 @@ public struct ParserCatalogue: Sendable {
   public internal(set) var troubles = DefinitionList([TroubleDefinition]())
   /// The components in the form that the line loop reads.
   public internal(set) var tables: ParserTables
+  public internal(set) var words = KnownWords()
 
   public init() { tables = TableWriter.tables(of: [], troubles: []) }
 

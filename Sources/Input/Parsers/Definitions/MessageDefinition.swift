@@ -29,6 +29,8 @@ public struct MessageDefinition: Sendable {
   public var isHeadless = false
   /// Whether the following lines without a head belong to this headless message.
   public var isBlock = false
+  /// Whether the text behind the pattern's match comes from a client, as a statement does.
+  public var isPrivate: Bool = false
   public var examples: [ExampleDefinition] = []
   public var nearMisses: [String] = []
   /// 0 for bundled files, less for those loaded on top of them.

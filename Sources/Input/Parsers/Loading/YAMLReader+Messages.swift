@@ -70,7 +70,7 @@ extension YAMLReader {
   private static let messageKeys = [
     "id", "meaning", "versions", "origin", "pattern", "contains", "event", "event_by_value", "set", "keys", "levels",
     "heads", "headless",
-    "block", "examples", "near_misses",
+    "block", "private", "examples", "near_misses",
   ]
 
   private mutating func message(_ node: YAMLNode, of component: String) -> MessageDefinition? {
@@ -93,6 +93,7 @@ extension YAMLReader {
       heads: texts(node, "heads"),
       isHeadless: flag(node, "headless"),
       isBlock: flag(node, "block"),
+      isPrivate: flag(node, "private"),
       examples: items(node, "examples").compactMap { example($0) },
       nearMisses: texts(node, "near_misses"),
       rank: rank

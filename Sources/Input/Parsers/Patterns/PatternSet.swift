@@ -18,6 +18,8 @@ public struct PatternSet: ~Copyable {
   private var subject = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: 256)
 
   private static let maximumCaptures = 32
+  /// For each 64 KiB: enough for a linear pattern, and some ten milliseconds at worst, so that no line hangs the program.
+  private static let mostSteps: UInt32 = 1_000_000
   /// `PCRE2_UNSET`, a macro that Swift cannot import.
   private static let unset: Int = ~0
   private static let options =
@@ -32,8 +34,7 @@ public struct PatternSet: ~Copyable {
     matchData = pcre2_match_data_create_8(UInt32(Self.maximumCaptures + 1), nil)
     stack = isNative ? pcre2_jit_stack_create_8(32 * 1024, 512 * 1024, nil) : nil
     pcre2_set_newline_8(compileContext, UInt32(PCRE2_NEWLINE_LF))
-    // Enough for a linear pattern on 64 KiB, and some ten milliseconds at worst, so that no line hangs the program.
-    pcre2_set_match_limit_8(matchContext, 1_000_000)
+    pcre2_set_match_limit_8(matchContext, Self.mostSteps)
     pcre2_set_depth_limit_8(matchContext, 2_000)
     pcre2_set_heap_limit_8(matchContext, 4_096)
     if let stack { pcre2_jit_stack_assign_8(matchContext, nil, UnsafeMutableRawPointer(stack)) }
@@ -89,6 +90,9 @@ public struct PatternSet: ~Copyable {
     -> Int32
   {
     let (data, context) = (matchData, matchContext)
+    let furtherBlocks = UInt32(truncatingIfNeeded: min(text.count >> 16, 16))
+    if furtherBlocks > 0 { pcre2_set_match_limit_8(context, Self.mostSteps * (1 + furtherBlocks)) }
+    defer { if furtherBlocks > 0 { pcre2_set_match_limit_8(context, Self.mostSteps) } }
     return text.withUnsafeBufferPointer { bytes in
       let status = pcre2_jit_match_8(code, bytes.baseAddress, bytes.count, start, options, data, context)
       guard status == PCRE2_ERROR_JIT_BADOPTION else { return status }

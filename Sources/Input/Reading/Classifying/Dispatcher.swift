@@ -70,6 +70,12 @@ final class Dispatcher: MessagePatterns {
     return patterns.match(pattern, in: text) == .matched
   }
 
+  /// 0 for a message without a pattern.
+  func lengthOfMatch(of rule: Rule, in text: LineText) -> Int {
+    guard let pattern = rule.pattern, patterns.match(pattern, in: text.bytes.span) == .matched else { return 0 }
+    return patterns.capture(0)?.upperBound ?? 0
+  }
+
   func captures(of rule: Rule, in text: LineText, _ body: (Field, LineText) -> Void) {
     guard !rule.captures.isEmpty, let pattern = rule.pattern, patterns.match(pattern, in: text.bytes.span) == .matched
     else { return }

@@ -44,6 +44,6 @@ struct PendingRecord {
     bytes.append(0x0A)
     bytes += line.bytes
     lines += 1
-    return lines >= LineRecord.mostLinesOfRecord || bytes.count > Recognizer.maximumLength
+    return lines >= LineRecord.mostLinesOfRecord || bytes.count > LineRecord.longestRow
   }
 }

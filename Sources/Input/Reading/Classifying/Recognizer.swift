@@ -20,8 +20,6 @@ struct Recognizer: ~Copyable {
   /// Decoded on first use.
   private var heads: [HeadDefinition?]
   var traitFinder: TraitFinder
-  /// Made on first use.
-  var clientWords: ClientWords?
 
   static let maximumLength = LineRecord.longestLine
 
@@ -323,9 +321,7 @@ struct Recognizer: ~Copyable {
       record: record,
       skipped: line.reading.skipped
     )
-    // A write that a parser knows is a probe's, whose rows are nobody's data.
-    guard kind.isClientFailure || kind == .clientSucceeded else { return event.telling(of: folded) }
-    return event.changingTexts { ClientValues.hidden(in: $0, &self) }.telling(of: folded)
+    return event.telling(of: folded)
   }
 
   /// The time that some messages print although their line has no head.

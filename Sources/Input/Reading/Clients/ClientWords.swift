@@ -44,13 +44,6 @@ extension TraitFinder {
 }
 
 extension Recognizer {
-  /// Whether a part of a client's line has the words of a driver, or any trait of an attempt.
-  mutating func tellsOfAttempt(_ text: Span<UInt8>) -> Bool {
-    guard traitFinder.traits(of: .clientFailed, fields: Fields(), in: text).isEmpty else { return true }
-    if clientWords == nil { clientWords = ClientWords(catalogue) }
-    return text.withLine(0, text.count) { clientWords?.message(in: $0, dispatcher) != nil }
-  }
-
   /// Whether a line shows that its source has a parser: it is a program of the cluster, or a client that numbers rows.
   ///
   /// Heads prove nothing, as applications use the loggers of Patroni and etcd, and psql repeats a server's errors.

@@ -45,7 +45,7 @@ public struct AnalysisPass: Sendable {
     var result = maker.result(of: material, after: history)
     let isFull = history.isDue(events: events.count)
     let cut = isFull ? maker.cut(of: material, beside: result, after: history, present: present ?? .undated) : nil
-    result.report = redacted(result.report)
+    result.report = redactor.redacted(result.report)
     return Outcome(
       result: result,
       outlook: result.outlook.map(redacted),
@@ -73,12 +73,5 @@ public struct AnalysisPass: Sendable {
       hidden.pendingPhases[id]?.member = phase.member.map { redactor.redacted($0) }
     }
     return hidden
-  }
-
-  /// Keeps the ids, because the history and the tracker know the same incident by its id.
-  private func redacted(_ report: Report) -> Report {
-    var redacted = redactor.redacted(report)
-    for (index, incident) in report.incidents.enumerated() { redacted.incidents[index].id = incident.id }
-    return redacted
   }
 }

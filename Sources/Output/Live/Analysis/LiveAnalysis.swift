@@ -23,6 +23,8 @@ public struct LiveAnalysis: ~Copyable {
   private let catalogue: ParserCatalogue
   private let maker: ReportMaker
   private let redactor: Redactor
+  /// Nil if secrets are shown.
+  private var disclosure: Disclosure?
   private(set) var inputs: [LiveInput] = []
   private var clock = LineClock()
   /// The time up to which all inputs are read, while some have a backlog.
@@ -64,7 +66,8 @@ public struct LiveAnalysis: ~Copyable {
     self.options = options
     self.catalogue = catalogue
     var analysis = options.analysis
-    analysis.keepsOutlook = true
+    (analysis.keepsOutlook, analysis.showsSecrets) = (true, options.showsSecrets)
+    if !options.showsSecrets { disclosure = Disclosure(catalogue) }
     maker = ReportMaker(catalogue: catalogue, options: analysis)
     redactor = Redactor(plan: RedactionPlan(showsSecrets: options.showsSecrets))
     history = History(window: options.eventLimit, wholeIncidents: .max)
@@ -120,15 +123,12 @@ public struct LiveAnalysis: ~Copyable {
 
   private mutating func newEvents(_ input: Int, _ uptime: Double) -> [LiveMessage] {
     let live = inputs[input]
-    let sources = live.sources
     var messages: [LiveMessage] = []
     var (isNotable, hasNews) = (false, false)
     live.reportNewEvents { event in
       let at = clock.instant(of: event, input: input)
-      let name = sources.indices.contains(event.source.index) ? sources[event.source.index].name : "?"
-      let message = liveEvent(event, at: at, source: name)
       hasNews = true
-      guard event.isTold else { return at }
+      guard let message = liveEvent(event, at: at, of: live) else { return at }
       isNotable = isNotable || !message.isRoutine
       guard options.analysis.since.map({ at >= $0 }) ?? true else { return at }
       state.note(message)
@@ -145,9 +145,17 @@ public struct LiveAnalysis: ~Copyable {
     return messages
   }
 
-  private func liveEvent(_ event: Event, at: Instant, revision: Int = 0, source: String) -> LiveEvent {
-    let event = redactor.redacted(event)
-    return LiveEvent(event: event, at: at, revision: revision, source: source, member: members[source])
+  /// Nil for an event that is not told, such as the error of some other service.
+  private mutating func liveEvent(_ event: Event, at: Instant, revision: Int = 0, of input: LiveInput) -> LiveEvent? {
+    guard event.isTold else { return nil }
+    let source: Source? = input.sources[event.source]
+    let shape: SourceShape? = input.tallies[event.source]?.shape
+    let name: String = source?.name ?? "?"
+    let isOfCluster: Bool = shape == nil || shape?.isClient == false && ServiceName(name).resemblesCluster
+    let isOfOtherService: Bool = !isOfCluster && shape?.isClient == false && source?.isNamedByPrefix == true
+    if isOfOtherService, event.kind == .remark, !options.showsSecrets { return nil }
+    let shown: Event = redactor.redacted(disclosure?.shown(event, isOfCluster: isOfCluster) ?? event)
+    return LiveEvent(event: shown, at: at, revision: revision, source: name, member: members[name])
   }
 
   // MARK: - Earlier runs
@@ -323,7 +331,6 @@ public struct LiveAnalysis: ~Copyable {
     for (input, live) in inputs.enumerated() {
       guard let range = outcome.range(ofInput: input, generation: live.generation) else { continue }
       let events = live.events
-      let sources = live.sources
       for (index, position) in range.enumerated() where index < live.reportedTimes.count {
         guard let timed = outcome.event(at: position) else { continue }
         let event = events[index]
@@ -331,8 +338,9 @@ public struct LiveAnalysis: ~Copyable {
         let distance = abs(timed.at.seconds(since: live.reportedTimes[index].at))
         guard distance > max(1, timed.uncertainty), event.isTold else { continue }
         let revision = live.correct(index, to: timed.at)
-        let name = sources[event.source.index].name
-        messages.append(.event(liveEvent(event, at: timed.at, revision: revision, source: name)))
+        if let message = liveEvent(event, at: timed.at, revision: revision, of: live) {
+          messages.append(.event(message))
+        }
       }
     }
     return messages

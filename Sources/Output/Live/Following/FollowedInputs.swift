@@ -1,3 +1,4 @@
+public import Analyzer
 public import HostAccess
 public import Reading
 
@@ -91,11 +92,11 @@ public struct FollowedInputs: ~Copyable {
   public func takeDeleted() -> [Int] { files.takeDeleted() }
 
   /// Takes lines from the journal, to skip them when a command prints them again.
-  public mutating func replay(_ bytes: [UInt8], of input: Int) {
-    if !hosts.followers.isEmpty { hosts.replay(bytes, of: input) }
+  public mutating func replay(_ bytes: [UInt8], of input: Int, maskedBy catalogue: ParserCatalogue = .bundled) {
+    if !hosts.followers.isEmpty { hosts.replay(bytes, of: input, maskedBy: catalogue) }
     guard input == stream else { return }
     compose?.replay(bytes)
-    pipe?.replay(bytes)
+    pipe?.replay(bytes, maskedBy: catalogue)
   }
 
   /// Reads at most a block of each input.

@@ -1,5 +1,6 @@
+import Analyzer
 import Platform
-import Reporting
+import Reading
 
 public struct StandardInputFollower {
   private static let blockSize = 64 * 1024
@@ -17,8 +18,8 @@ public struct StandardInputFollower {
   /// The descriptor to poll; none after the end.
   var descriptors: [Int32] { isFinished ? [] : [descriptor] }
 
-  mutating func replay(_ bytes: [UInt8]) {
-    overlap.replay(bytes)
+  mutating func replay(_ bytes: [UInt8], maskedBy catalogue: ParserCatalogue) {
+    overlap.replay(bytes, maskedBy: catalogue)
   }
 
   mutating func read(ready: Set<Int32>, uptime: Double) -> [FollowerEvent] {
@@ -50,14 +51,15 @@ struct OverlapFilter {
   private var expected: [Int: Int] = [:]
   private var fragment: [UInt8] = []
   /// The journal may have the lines without their secrets.
-  private var redactor = LogRedactor()
+  private var mask: LineMask?
   private var lastArrival: Double?
 
   /// The overlap ends after this many seconds without a line.
   private static let silence = 1.0
 
   /// Takes lines from the journal.
-  mutating func replay(_ bytes: [UInt8]) {
+  mutating func replay(_ bytes: [UInt8], maskedBy catalogue: ParserCatalogue = .bundled) {
+    if mask == nil { mask = LineMask(catalogue) }
     let all = fragment + bytes
     let end = all.lastIndex(of: 0x0A) ?? all.startIndex
     for line in all[..<end].split(separator: 0x0A) { expected[Self.hash(line), default: 0] += 1 }
@@ -70,18 +72,16 @@ struct OverlapFilter {
     lastArrival = uptime
     let all = fragment + bytes
     var newBytes: [UInt8] = []
-    var start = 0
-    while let feed = all[start...].firstIndex(of: 0x0A) {
-      var hash = Self.hash(all[start..<feed])
-      if feed > start, let masked = redactor.changed(all[start..<feed]), expected[hash] == nil {
-        hash = Self.hash(masked[...])
-      }
+    let start: Int = all.lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
+    let lines = Array(all[..<start].split(separator: 0x0A, omittingEmptySubsequences: false).dropLast())
+    for (line, masked) in zip(lines, mask?.changed(lines) ?? []) {
+      var hash = Self.hash(line)
+      if let masked, expected[hash] == nil { hash = Self.hash(masked[...]) }
       if let count = expected[hash] {
         expected[hash] = count > 1 ? count - 1 : nil
       } else {
-        newBytes += all[start...feed]
+        newBytes += line + [0x0A]
       }
-      start = feed + 1
     }
     fragment = Array(all[start...])
     return expected.isEmpty || fragment.count > 1 << 20 ? newBytes + end() : newBytes

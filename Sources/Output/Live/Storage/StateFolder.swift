@@ -1,4 +1,6 @@
+import FoundationEssentials
 import Platform
+import SystemPackage
 
 /// The folder of `--state-dir`; docs/reference/formats.md describes its format.
 struct StateFolder {
@@ -19,8 +21,15 @@ struct StateFolder {
       guard try System.lock("\(path)/lock") else {
         throw Failure("another failscope uses \(path). Give each one a folder of its own with \(option).")
       }
+      Self.nameHolder(in: "\(path)/lock")
     } catch let error as System.CallError {
       throw Failure("cannot use \(path): \(error). Choose another folder with \(option).")
     }
+  }
+
+  /// Lets a person find the process that holds the lock; a full disk is no reason not to run.
+  private static func nameHolder(in lock: String) {
+    guard let file = try? FileDescriptor.open(lock, .writeOnly, options: [.truncate, .closeOnExec]) else { return }
+    _ = try? file.closeAfter { try file.writeAll("\(ProcessInfo.processInfo.processIdentifier)\n".utf8) }
   }
 }

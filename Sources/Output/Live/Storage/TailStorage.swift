@@ -1,6 +1,7 @@
 import Analyzer
 import Model
 import Platform
+package import Reading
 
 /// The on-disk data of a live run: its state for the next run, and the lines of the last hour.
 package struct TailStorage {
@@ -24,6 +25,7 @@ package struct TailStorage {
   ///   - recent: how many closed incidents stay uncompressed.
   ///   - needsAllLines: whether the input may repeat lines that the last run has read.
   ///   - showsSecrets: whether the lines are kept with their secrets.
+  ///   - catalogue: the parsers, which say what is kept otherwise.
   ///   - analysis: the options with which `failscope bundle` reads the lines.
   ///   - warn: called with warnings for the user.
   /// - Throws: `Failure` if a folder cannot be used.
@@ -34,6 +36,7 @@ package struct TailStorage {
     recent: Int,
     needsAllLines: Bool,
     showsSecrets: Bool,
+    catalogue: ParserCatalogue,
     analysis: [String],
     warn: @escaping @Sendable (String) -> Void
   ) throws {
@@ -55,13 +58,14 @@ package struct TailStorage {
         folder: state.lines,
         limit: limit,
         inputs: previousRun?.inputs ?? [],
-        showsSecrets: showsSecrets
+        showsSecrets: showsSecrets,
+        catalogue: catalogue
       )
     }
     guard let path = bundlePath else { return }
     if state != nil { try? System.makeFolder(path) }
     let lines = try state?.lines ?? StateFolder(path, option: "--bundle-dir").lines
-    let journal = journal ?? LineJournal(folder: lines, limit: limit, showsSecrets: showsSecrets)
+    let journal = journal ?? LineJournal(folder: lines, limit: limit, showsSecrets: showsSecrets, catalogue: catalogue)
     self.journal = journal
     bundles = BundleFolder(path: path, lines: lines, journal: journal, options: analysis, warn: warn)
   }

@@ -14,6 +14,7 @@ public struct Redactor: Sendable {
   }
 
   var hidesSecrets: Bool { !plan.showsSecrets }
+  var hidesNamesOfServers: Bool { plan.hidden.contains(.names) }
 
   public static func holdsSecret(_ text: String) -> Bool {
     var mask = SecretMask()

@@ -93,7 +93,7 @@ extension SecretMask {
 
   /// Patroni prints a script of the user's as a list of Python, or after a word and a colon.
   static let commandLeads: [StaticString] = [
-    "to execute [", "trying to archive ", "fetch the missing ", "using method ",
+    "to execute [", "command '[", "trying to archive ", "fetch the missing ", "using method ",
   ]
 
   private static func arguments(ofAgentsCommandIn text: ByteText, after lead: Int) -> Range<Int>? {

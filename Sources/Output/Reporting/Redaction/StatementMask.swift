@@ -1,15 +1,13 @@
 /// Finds SQL statements and their literals in log lines.
 ///
 /// PostgreSQL prints statements after `STATEMENT:` (also translated), `statement:`, `execute …:` and `QUERY:`, and in
-/// csvlog and jsonlog (`src/backend/utils/error/elog.c`, `src/backend/tcop/postgres.c`). Some details have values, too
-/// (`Key (…)=(…)`, `Failing row contains (…)`, `parameters: $1 = …`).
+/// csvlog and jsonlog (`src/backend/utils/error/elog.c`, `src/backend/tcop/postgres.c`). An agent may print its own
+/// statements, which set passwords.
 struct StatementMask: Mask {
   /// A statement that may go on in the next line.
   struct Open {
     /// What began the literal in which the line ended, such as `'`, `e'` or `$tag$`; empty outside of literals.
     var quote: [UInt8] = []
-    /// Whether it has values without quotes, so that all of it is hidden.
-    var hasBareValues = false
 
     /// Whether a line of the log follows, as in a table with tabs: SQL has dates only in literals and comments.
     func isEnded(by text: ByteText, from start: Int) -> Bool {
@@ -39,17 +37,6 @@ struct StatementMask: Mask {
   }
 
   mutating func mask(_ text: ByteText, at keyword: Int, into replacements: inout [Replacement]) -> Int? {
-    if let value = Self.value(in: text, at: keyword) {
-      if !value.isEmpty { replacements.append(Replacement(range: value, replacement: "?")) }
-      if text.has("audit: ", at: keyword) { open = Open(hasBareValues: true) }
-      return value.upperBound
-    }
-    if text.has("parameters: $", at: keyword) || text.has("parameter $", at: keyword) {
-      let (found, rest) = Self.literals(of: Self.rest(of: text, from: keyword), in: text)
-      replacements += found
-      open = rest.quote.isEmpty ? nil : rest
-      return text.count
-    }
     if let start = Self.endOfLabel(in: text, at: keyword) {
       replacements += statement(in: text, from: start)
       return text.count
@@ -76,10 +63,8 @@ struct StatementMask: Mask {
 
   /// Words that begin a statement or precede a value; `,,,` and the keys let csvlog and jsonlog pass the first check.
   static let keywords: [StaticString] =
-    verbs + calls + labels + namedLabels + quotingPhrases + [
-      "select ", "update ", "copy ", "key (", "failing row contains (", "parameters: $", "parameter $",
-      "(sql: ", " sql: ", "[parameters: ", "audit: ", "json data, line ", "detail:  token \"",
-      "at or near ", "sql assignment ", "sql expression ",
+    verbs + calls + labels + namedLabels + [
+      "select ", "update ", "copy ", "sql assignment ", "sql expression ",
       "statement: ", ",,,", "statement\"", "statement\\", "sql statement ", "query\"", "query\\",
     ]
 
@@ -138,10 +123,6 @@ struct StatementMask: Mask {
   /// Masks a statement that reaches the end of the text.
   private mutating func statement(in text: ByteText, from start: Int, after previous: Open? = nil) -> [Replacement] {
     let range = Self.rest(of: text, from: text.skipping([.blank, .tab, .lineFeed], from: start))
-    if previous?.hasBareValues == true {
-      open = previous
-      return range.isEmpty ? [] : [Replacement(range: range, replacement: "?")]
-    }
     // Commands such as START_REPLICATION hold no data, and tell what a standby asked for.
     let verb = text.firstWord(from: range.lowerBound)
     if previous == nil, verb.contains(UInt8(ascii: "_")), verb.allSatisfy({ $0 < 0x60 }) { return [] }
@@ -298,58 +279,5 @@ struct StatementMask: Mask {
     var index = start
     while index < limit, ByteText.isWord(text[index]) || text[index] == .dot { index += 1 }
     return index
-  }
-
-  // MARK: - Values outside statements
-
-  /// The next quotation after these is a value that the server has rejected; Patroni's `Invalid value` is a setting.
-  private static let quotingPhrases: [StaticString] = [
-    "invalid input ", "invalid value \"", ": value \"", ":  value \"", "out of range: \"", "literal: \"",
-  ]
-
-  /// The value that follows the keyword at `index`; nil if there is none.
-  private static func value(in text: ByteText, at index: Int) -> Range<Int>? {
-    switch text[index] {
-    case UInt8(ascii: "K") where text.has("key (", at: index):
-      let close = (index..<min(text.count, index + 1_024)).first { text.has(")=(", at: $0) }
-      return close.map { inParentheses(text, from: $0 + 3) }
-    case UInt8(ascii: "C") where text.has("copy ", at: index):
-      let colon = text.upTo([.colon], from: index, within: 256)
-      guard text.has(": \"", at: colon), hasWord(", line ", in: text, from: index, within: colon - index) else {
-        return nil
-      }
-      return colon
-        + 3..<(text.bytes[(colon + 3)...].lastIndex(of: .quote) ?? rest(of: text, from: colon + 3).upperBound)
-    case UInt8(ascii: "F") where text.has("failing row contains (", at: index):
-      return inParentheses(text, from: index + 22)
-    case let first where !isUpper(first) && quotingPhrases.contains { text.has($0, at: index) }:
-      let open = text.upTo([.quote], from: index, within: 256)
-      return text.at(open) == .quote ? open + 1..<text.upTo([.quote], from: open + 1) : nil
-    case UInt8(ascii: "a") where text.has("at or near \"", at: index):
-      return index
-        + 12..<(text.bytes[(index + 12)...].lastIndex(of: .quote) ?? rest(of: text, from: index + 12).upperBound)
-    case UInt8(ascii: "[") where text.has("[parameters: ", at: index): return rest(of: text, from: index + 13)
-    // Laravel puts the values into the statement, without quotes.
-    case UInt8(ascii: "("), .blank:
-      guard text.has("sql: ", at: index + 1), text.at(index + 1) == UInt8(ascii: "S"),
-        text[index] != .blank || text.at(index - 1) == UInt8(ascii: ",")
-      else { return nil }
-      return rest(of: text, from: index + 6)
-    case UInt8(ascii: "A") where text.has("audit: session,", at: index) || text.has("audit: object,", at: index):
-      // pgaudit prints the statement and its parameters after seven columns.
-      let start = (0..<7).reduce(index) { start, _ in
-        min(text.count, text.upTo([UInt8(ascii: ",")], from: start, within: 256) + 1)
-      }
-      return rest(of: text, from: start)
-    case UInt8(ascii: "J") where text.has("json data, line ", at: index):
-      return rest(of: text, from: min(text.count, text.upTo([.colon], from: index, within: 32) + 2))
-    case UInt8(ascii: "D") where text.has("detail:  token \"", at: index): return rest(of: text, from: index + 15)
-    default: return nil
-    }
-  }
-
-  /// Up to the last closing parenthesis, since values may contain others.
-  private static func inParentheses(_ text: ByteText, from start: Int) -> Range<Int> {
-    start..<(text.bytes[start...].lastIndex(of: UInt8(ascii: ")")) ?? rest(of: text, from: start).upperBound)
   }
 }

@@ -13,7 +13,9 @@ public struct LineRecord: Sendable {
   public var outer: LineTime
 
   /// The rest of a longer line is ignored.
-  @inlinable public static var longestLine: Int { 65_536 }
+  @inlinable public static var longestLine: Int { 1 << 20 }
+  /// A row of csvlog is matched anew with each of its lines, so the limit for joining them is lower.
+  @inlinable public static var longestRow: Int { 65_536 }
   @inlinable public static var mostLinesOfRecord: Int { 1000 }
 
   @inlinable

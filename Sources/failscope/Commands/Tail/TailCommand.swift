@@ -115,6 +115,7 @@ struct TailCommand: ParsableCommand {
     let isCommand = compose || kubernetes
     let words = try isCommand ? [] : namedPaths().filter { !HostAddress.isAddress($0) }
     let live = liveOptions
+    let catalogue: ParserCatalogue = ParserDirectories.catalogue(live.analysis.parserDirectories)
     let storage = try TailStorage(
       statePath: state.statePath,
       bundlePath: state.bundleDir,
@@ -122,6 +123,7 @@ struct TailCommand: ParsableCommand {
       recent: live.wholeIncidents,
       needsAllLines: words.contains("-"),
       showsSecrets: output.showSecrets,
+      catalogue: catalogue,
       analysis: readingOptions
     ) { warnings.add($0) }
     let inputs = try followedInputs(words, project, storage.previousRun?.inputs ?? [])
@@ -137,7 +139,14 @@ struct TailCommand: ParsableCommand {
       warnings: warnings,
       resolveDelay: reading.quietPeriod
     ) { System.now }
-    var run = try TailRun(inputs: inputs, options: live, output: output, actions: actions, storage: storage)
+    var run = try TailRun(
+      inputs: inputs,
+      catalogue: catalogue,
+      options: live,
+      output: output,
+      actions: actions,
+      storage: storage
+    )
     let source = project == nil ? [] : ["--compose"] + (paths.isEmpty ? [] : ["--"] + paths)
     try run.run(analyzeOptions: readingOptions + timeOptions + source)
     if diagnostics.contains(where: \.isLoss) { throw ExitStatus.notAnalyzed }
@@ -150,6 +159,7 @@ struct TailCommand: ParsableCommand {
     }
     var run = try TailRun(
       inputs: FollowedInputs(pipe: pipe),
+      catalogue: ParserDirectories.catalogue(liveOptions.analysis.parserDirectories),
       options: liveOptions,
       output: output,
       actions: actions,

@@ -70,7 +70,7 @@ struct TailOutputOptions: ParsableArguments {
   var ascii = false
 
   @Flag(
-    help: "Show passwords and the literals in SQL statements, which are hidden otherwise; also in alerts and files."
+    help: "Show passwords, SQL statements and clients' data, which are hidden otherwise; also in alerts and files."
   )
   var showSecrets = false
 }

@@ -2,6 +2,7 @@ import Model
 import Analyzer
 import Live
 import Platform
+import Reading
 import Reporting
 
 /// The main loop of a live run: waits for lines, keys and signals, and handles them.
@@ -36,6 +37,7 @@ struct TailRun: ~Copyable {
 
   init(
     inputs: consuming FollowedInputs,
+    catalogue: ParserCatalogue,
     options: LiveOptions,
     output: TailOutputOptions,
     actions: IncidentActions,
@@ -46,18 +48,15 @@ struct TailRun: ~Copyable {
     self.actions = actions
     self.storage = storage
     reportPath = output.report
-    analysis = LiveAnalysis(
-      catalogue: ParserDirectories.catalogue(options.analysis.parserDirectories),
-      options: options
-    )
+    analysis = LiveAnalysis(catalogue: catalogue, options: options)
     self.output = TailOutput(output)
     analysis.addInputs(from: self.inputs.identities)
-    replayJournal()
+    replayJournal(maskedBy: catalogue)
     storage.store?.release()
   }
 
   /// Replays the last run's lines, so that the analysis resumes where it stopped.
-  private mutating func replayJournal() {
+  private mutating func replayJournal(maskedBy catalogue: ParserCatalogue) {
     guard storage.isResumed else { return }
     let (store, previousRun) = (storage.store, storage.previousRun)
     analysis.beginReplay(store?.records.map(\.incident) ?? [], after: store?.archive ?? IncidentArchive())
@@ -65,7 +64,7 @@ struct TailRun: ~Copyable {
       switch event {
       case .bytes(let bytes):
         _ = analysis.feed(bytes, to: input, uptime: System.uptime)
-        inputs.replay(bytes, of: input)
+        inputs.replay(bytes, of: input, maskedBy: catalogue)
       case .fileEnded: _ = analysis.endFile(input, uptime: System.uptime)
       case .paused, .note, .finished: return
       }

@@ -32,6 +32,8 @@ struct ClientSources: Sendable {
   private(set) var writers: [SteadyWriter] = []
   /// The arrivals of the server's answers that are part of an outage.
   private var lastingAnswers: Set<Int> = []
+  /// Those of the writes in a transaction that the client itself may have made read-only.
+  private var ownReadOnly: Set<Int> = []
 
   /// After so many failed connections, a client is one that tries again.
   static let fewestRetries = 5
@@ -39,7 +41,9 @@ struct ClientSources: Sendable {
   static let fewestFailures = 3
 
   /// Whether a failure is an answer of the server that concerns only its client.
-  func isOwnMistake(_ failure: Event) -> Bool { failure.isAnswerOfServer && !lastingAnswers.contains(failure.arrival) }
+  func isOwnMistake(_ failure: Event) -> Bool {
+    failure.isAnswerOfServer && !lastingAnswers.contains(failure.arrival) || ownReadOnly.contains(failure.arrival)
+  }
 
   /// Marks the attempts of each client as writes or reads, and removes the lines that prove nothing.
   ///
@@ -117,6 +121,12 @@ struct ClientSources: Sendable {
       let answers = ServerAnswers(in: lines, logsWrites: client?.use == .writes || client?.use == .unclear)
       let lasting = answers.lasting.filter { line in !others.contains { $0.works(at: line.at) } }
       lastingAnswers.formUnion(lasting.map(\.event.arrival))
+      // A client that logs its writes shows by itself whether they all fail.
+      for line in lines where client?.use == .errors && line.event.reason == .readOnly {
+        if !stops.isNearOutage(line.at), cluster.isWritableLeaderRefusing(at: line.at) {
+          ownReadOnly.insert(line.event.arrival)
+        }
+      }
       for place in places {
         let isFalseSuccess = client?.isContradicted == true && !events[place].event.kind.isClientFailure
         guard !removed.contains(place), !isFalseSuccess,
@@ -181,5 +191,15 @@ extension ClientUse {
 extension TimedEvent {
   fileprivate var isDatedDriverError: Bool {
     isPlaced && uncertainty <= Horizon.trouble && event.kind.isClientFailure && event.kind != .clientFailed
+  }
+}
+
+extension Observations {
+  /// Whether the leader itself refuses a write as read-only, although no line has made it so.
+  fileprivate func isWritableLeaderRefusing(at instant: Instant) -> Bool {
+    guard let leader = conditions.writableLeader(at: instant) else { return false }
+    let setting: String? = changes.lastChange(of: "default_transaction_read_only", on: leader, upTo: instant)?.value
+    let around: Window = Window(from: instant, to: instant).widened(bySeconds: Horizon.trouble)
+    return setting ?? "off" == "off" && conditions.isAloneInRefusingWrites(leader, in: around)
   }
 }

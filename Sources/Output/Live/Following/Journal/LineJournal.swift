@@ -1,3 +1,4 @@
+public import Analyzer
 import Dispatch
 public import Reading
 import Synchronization
@@ -33,8 +34,17 @@ public final class LineJournal: Sendable {
   ///   - limit: the most bytes that it may take there.
   ///   - inputs: what an earlier run has read.
   ///   - showsSecrets: whether the lines are kept as they are.
-  public init(folder: String, limit: Int, inputs: [InputCheckpoint] = [], showsSecrets: Bool = false) {
-    writer = Mutex(SegmentWriter(folder: folder, limit: limit, inputs: inputs, showsSecrets: showsSecrets))
+  ///   - catalogue: the parsers, which say what is kept otherwise.
+  public init(
+    folder: String,
+    limit: Int,
+    inputs: [InputCheckpoint] = [],
+    showsSecrets: Bool = false,
+    catalogue: ParserCatalogue = .bundled
+  ) {
+    writer = Mutex(
+      SegmentWriter(folder: folder, limit: limit, inputs: inputs, showsSecrets: showsSecrets, catalogue: catalogue)
+    )
   }
 
   /// Queues an arrival for writing.

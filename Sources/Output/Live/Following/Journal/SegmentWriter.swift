@@ -14,7 +14,7 @@ struct JournalChunk {
 }
 
 /// Writes the journal's files, and deletes the oldest ones.
-struct SegmentWriter: Sendable {
+struct SegmentWriter {
   private let folder: String
   private let limit: Int
   /// Lines read since this time are not deleted for their age; in seconds since 1970.
@@ -30,6 +30,7 @@ struct SegmentWriter: Sendable {
   private var written: [InputIdentity: (number: Int, path: String?)] = [:]
   /// Nil if secrets are kept.
   private var masks: [InputIdentity: MaskedLines]?
+  private let catalogue: ParserCatalogue
   private var hasFailed = false
   /// Why bytes were lost since the last write.
   private var failure: String?
@@ -39,7 +40,8 @@ struct SegmentWriter: Sendable {
   /// The size limit is divided among this many segments.
   private static let files = 16
 
-  init(folder: String, limit: Int, inputs: [InputCheckpoint], showsSecrets: Bool) {
+  init(folder: String, limit: Int, inputs: [InputCheckpoint], showsSecrets: Bool, catalogue: ParserCatalogue) {
+    self.catalogue = catalogue
     masks = showsSecrets ? nil : [:]
     self.folder = folder
     self.limit = limit
@@ -78,7 +80,8 @@ struct SegmentWriter: Sendable {
   mutating func write(_ chunks: [JournalChunk]) -> String? {
     for chunk in chunks {
       if chunk.isEnd { endLine(of: chunk.input) }
-      add(chunk.isEnd ? chunk : masks?[chunk.input, default: MaskedLines()].masked(chunk) ?? chunk)
+      let catalogue: ParserCatalogue = catalogue
+      add(chunk.isEnd ? chunk : masks?[chunk.input, default: MaskedLines(catalogue)].masked(chunk) ?? chunk)
     }
     flush()
     let reason = failure.take()

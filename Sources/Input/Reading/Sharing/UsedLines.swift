@@ -9,14 +9,17 @@ package struct UsedLines: ~Copyable {
     package var ranges: [ClosedRange<Int>] = []
     /// For a withheld line that dates a used one below it: its time, behind the prefix of Compose.
     package var times: [Int: String] = [:]
-    /// By the number of a used line, the application's data in it.
-    package var values: [Int: [ClientValues.Value]] = [:]
+    /// By the number of a used line, what is shown in its place.
+    package var edits: [Int: [LineEdit]] = [:]
+
+    package init() {}
   }
 
   private let sources: [Source]
   private let clusterLines: ClusterLines
   private let arrivals: Set<Int>
-  private var recognizer: Recognizer
+  /// Nil if secrets are shown.
+  private var disclosure: Disclosure?
   /// By source, the templates of the used attempts; their repetitions were counted.
   private var templates: [SourceID: Set<UInt64>] = [:]
   private var stamps = StampReader()
@@ -32,12 +35,12 @@ package struct UsedLines: ~Copyable {
     attempts: [Event],
     besides clusterLines: ClusterLines,
     _ sources: [Source],
-    _ catalogue: ParserCatalogue
+    maskedBy catalogue: ParserCatalogue?
   ) {
     self.arrivals = arrivals
     self.clusterLines = clusterLines
     self.sources = sources
-    recognizer = Recognizer(catalogue)
+    if let catalogue { disclosure = Disclosure(catalogue) }
     for event in attempts { templates[event.source, default: []].insert(LineTemplate(of: event).words) }
   }
 
@@ -50,7 +53,7 @@ package struct UsedLines: ~Copyable {
       // The prose and the settings of a help request are empty records.
       let mayBePrivate: Bool =
         record.length > 0 && !clusterLines.contains(source: record.source, program: record.program)
-      if mayBePrivate, !isUsed(record, at: arrival, in: batch.bytes.span.extracting(record.range)) {
+      if mayBePrivate, !isUsed(record, at: arrival, in: batch) {
         // An export may have several records in one line.
         if openRanges[source.input] == nil, lastKept[source.input] != number { openRanges[source.input] = number }
         continue
@@ -68,16 +71,16 @@ package struct UsedLines: ~Copyable {
     return all
   }
 
-  private mutating func isUsed(_ record: LineRecord, at arrival: Int, in line: Span<UInt8>) -> Bool {
+  private mutating func isUsed(_ record: LineRecord, at arrival: Int, in batch: borrowing LineBatch) -> Bool {
     let id = SourceID(Int(record.source))
     guard let known = templates[id] else { return arrivals.contains(arrival) }
-    let time: LooseTime? = LooseTime(in: line, &stamps)
+    let line = [UInt8](batch.bytes[record.range])
+    let time: LooseTime? = LooseTime(in: line.span, &stamps)
     let source: Source = sources[id.index]
-    let values: [ClientValues.Value] = ClientValues(in: line, &recognizer).all
-    guard arrivals.contains(arrival) || known.contains(template(of: line, without: values)) else {
+    guard arrivals.contains(arrival) || known.contains(template(of: record, in: batch)) else {
       if let time, Stamp(record.outer) == nil {
         lastTimes[id] = (
-          Int(record.number), (source.isNamedByPrefix ? "\(source.name) | " : "") + line.text(time.range)
+          Int(record.number), (source.isNamedByPrefix ? "\(source.name) | " : "") + line.span.text(time.range)
         )
       }
       return false
@@ -85,13 +88,13 @@ package struct UsedLines: ~Copyable {
     if let earlier = lastTimes.removeValue(forKey: id), time == nil {
       withheld[source.input, default: Withheld()].times[earlier.line] = earlier.text
     }
-    if !values.isEmpty { withheld[source.input, default: Withheld()].values[Int(record.number), default: []] += values }
     return true
   }
 
-  /// That of the line's event, whose values are hidden.
-  private mutating func template(of line: Span<UInt8>, without values: [ClientValues.Value]) -> UInt64 {
-    let hidden: [UInt8] = ClientValues.hiding(values, in: line.indices.map { line[$0] })
-    return LineTemplate(hidden.span, without: LooseTime(in: hidden.span, &stamps)?.range).words
+  /// That of the line's event, which has only the words that are shown.
+  private mutating func template(of record: LineRecord, in batch: borrowing LineBatch) -> UInt64 {
+    let edit: LineEdit? = disclosure?.shown(record, in: batch, isOfCluster: false)
+    let shown: [UInt8] = edit?.shown ?? [UInt8](batch.bytes[record.range])
+    return LineTemplate(shown.span, without: LooseTime(in: shown.span, &stamps)?.range).words
   }
 }

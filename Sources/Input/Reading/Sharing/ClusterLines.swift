@@ -1,6 +1,6 @@
 package import Model
 
-/// Says which lines are those of the cluster's programs, which may be shared whole.
+/// Says which lines are those of the cluster's programs, all of which may be shared.
 ///
 /// A host's journal is one source for all of its programs, so there each program is judged by itself.
 package struct ClusterLines {
@@ -13,9 +13,11 @@ package struct ClusterLines {
   /// The arrivals of the events of the cluster's programs.
   private let arrivals: Set<Int>
   private var writers: Set<Writer> = []
+  private let foreign: Set<SourceID>
 
-  package init(_ events: [Event], sources: [Source]) {
-    self.sources = sources
+  /// `foreign` are the servers, proxies and poolers of other applications.
+  package init(_ events: [Event], sources: [Source], without foreign: Set<SourceID>) {
+    (self.sources, self.foreign) = (sources, foreign)
     arrivals = Set(events.lazy.filter { $0.role.isOfCluster && $0.kind != .remark }.map(\.arrival))
   }
 
@@ -28,6 +30,7 @@ package struct ClusterLines {
 
   package func contains(source: Int32, program: Int32) -> Bool {
     guard let own = sources[SourceID(Int(source))] else { return true }
+    guard !foreign.contains(SourceID(Int(source))) else { return false }
     guard own.framing.isOfHost, program >= 0 else { return !own.isOfUnknownProgram }
     return writers.contains(Writer(source: source, program: program))
   }
