@@ -63,7 +63,9 @@ extension AnalysisResult {
   /// Says which lines of an input are wanted, by their numbers.
   package typealias LineChoice = (_ input: Int, _ number: Int) -> Bool
 
-  /// A function that reads the input again for what is shown of some lines, by input and number. It holds no events.
+  /// A function that reads the input again for what is shown of some lines, by input and number.
+  ///
+  /// It holds no events.
   package func editor() -> (LineChoice) -> [Int: [Int: [LineEdit]]] {
     guard let reading, !showsSecrets else { return { _ in [:] } }
     let (clusterLines, inputs): (ClusterLines, [Int]) = (clusterLines(withNeighbours: true), sources.map(\.input))

@@ -1,8 +1,12 @@
 import Vocabulary
 
-/// The fixed words of the messages that the parsers know. Any other word may be somebody's data.
+/// The fixed words of the messages that the parsers know.
+///
+/// Any other word may be somebody's data.
 public struct KnownWords: Sendable {
-  /// Sorted. The compiler computes them, so that no start has to.
+  /// Sorted.
+  ///
+  /// The compiler computes them, so that no start has to.
   public let hashes: [UInt64]
 
   /// They tell what kind of statement has failed.

@@ -97,7 +97,9 @@ package struct Disclosure: ~Copyable {
 
   // MARK: - Lines
 
-  /// Nil if the line is shown whole. Without `isOfCluster`, the earlier lines of the same writer decide that.
+  /// Nil if the line is shown whole.
+  ///
+  /// Without `isOfCluster`, the earlier lines of the same writer decide that.
   package mutating func shown(_ record: LineRecord, in batch: borrowing LineBatch, isOfCluster: Bool?) -> LineEdit? {
     let line = Array(batch.bytes[batch.bytes.span.trimmingEnd(record.range)])
     let writer = Writer(source: record.source, program: record.program)
