@@ -79,7 +79,8 @@ extension Report {
     }
     let isClear = [.healthy, .recovered].contains(verdict.status)
     // Two primaries are an outage although both accept writes.
-    let isOutage = verdict.status == .outage && !incidents.contains(where: \.hasSecondPrimary)
+    let hasTwoPrimaries = verdict.isSplitBrain || incidents.contains(where: \.hasSecondPrimary)
+    let isOutage = verdict.status == .outage && !hasTwoPrimaries
     if let writes = last(.writes), writes.to == end, writes.value == "fail" ? isClear : isOutage {
       found.append("\(verdict.status), but writes \(writes.value ?? "")")
     }
