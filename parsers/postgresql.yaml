@@ -376,10 +376,10 @@ messages:
     meaning: A standby has replayed the commits up to this time.
     versions: '13-18'
     origin: xlog.c
-    pattern: 'Last completed transaction was at log time (?<time>[0-9A-Za-z:.+/ -]{8,64})\.$'
+    pattern: 'Last completed transaction was at log time [0-9A-Za-z:.+/ -]{8,64}\.$'
     levels: [DETAIL]
     examples:
-      - {line: '2026-11-23 01:31:55.454 UTC [36] DETAIL:  Last completed transaction was at log time 2026-11-23 01:31:55.448744+00.', fields: {time: '2026-11-23 01:31:55.448744+00'}, real: true}
+      - {line: '2026-11-23 01:31:55.454 UTC [36] DETAIL:  Last completed transaction was at log time 2026-11-23 01:31:55.448744+00.', real: true}
   - id: detail
     meaning: PostgreSQL added details to an error or another message.
     versions: '13-18'

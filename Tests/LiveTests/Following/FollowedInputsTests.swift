@@ -305,7 +305,8 @@ struct FollowedInputsTests {
     try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: false)
     let log = try scratch.write("", to: "x.log")
     let identity = InputIdentity(path: log, index: 0, name: "x")
-    let text = Array((0..<50_000).map { "line \($0) \(String(repeating: "x", count: 60))\n" }.joined().utf8)
+    let head = "2025-08-10 21:57:58,721 INFO: Lock owner: first-member; I am "
+    let text = Array((0..<50_000).map { "\(head)node-\($0)\n" }.joined().utf8)
     let journal = LineJournal(folder: folder, limit: 1 << 23)
     // The pieces end inside of lines.
     for start in stride(from: 0, to: text.count, by: 200_001) {
@@ -320,7 +321,7 @@ struct FollowedInputsTests {
     reader.replay { _, event in if case .bytes(let bytes) = event { read += bytes } }
     #expect(read.count > 1 << 20)
     #expect(read.count < 2 << 20)
-    #expect(read.starts(with: Array("line ".utf8)))
+    #expect(read.starts(with: Array(head.utf8)))
     #expect(text.suffix(read.count) == read[...])
     #expect(reader.inputs.map(\.place) == [FileOffset(path: log, offset: text.count)])
     #expect(JournalReader(folder: folder).inputs == reader.inputs)
