@@ -17,7 +17,7 @@ struct PlantedValueTests {
 
   /// `%` stands for a word, and `#` for a number.
   private static let statements = [
-    "INSERT INTO people VALUES (#, '%'), (#, '%')", "INSERT INTO people VALUES (1, '%@example.org'), (1, '%')",
+    "INSERT INTO people VALUES (#, '%'), (NULL, '%')", "INSERT INTO people VALUES (1, '%@example.org'), (1, '%')",
     "INSERT INTO people VALUES (#, E'% St\\n%', 0)", "INSERT INTO people VALUES (NULL, '%')",
     "INSERT INTO people VALUES (#, '%', 1, '% %')", "INSERT INTO orders VALUES ('%')", "INSERT INTO parts VALUES ('%')",
     "INSERT INTO orders (during) VALUES ('[1,#)'), ('[1,#)')", "SELECT '%'::int", "SELECT '{\"%\": \"%\"}'::int",
