@@ -27,7 +27,7 @@ struct CommandPlaceTests {
     #expect(steps[0].commands[0].hasPrefix(copy))
     #expect(
       steps[1].brief?.command == [
-        "ssh -n dba@pg2 sudo patronictl -c /etc/patroni.yml reinit postgres-cluster pg1 --force"
+        "ssh -t dba@pg2 sudo patronictl -c /etc/patroni.yml reinit postgres-cluster pg1"
       ]
     )
     #expect(Self.host("pg1").starting().line == "ssh -n dba@pg1 sudo systemctl start ha")
