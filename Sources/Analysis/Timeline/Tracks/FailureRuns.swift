@@ -50,10 +50,12 @@ extension [Occurrence] {
   }
 
   /// After so many seconds without a further failure, a run is over.
-  var lull: Double {
+  var lull: Double { isEmpty ? 0 : Swift.min(2 * pace + Slack.report, ClientTime.longestWait) }
+
+  /// The longest recent time between two failures, in seconds.
+  var pace: Double {
     guard let last else { return 0 }
-    let recent: [Pause] = pauses.filter { $0.to + Swift.max($0.seconds, Horizon.calm) >= last.at }
-    return Swift.min(2 * (recent.map(\.seconds).max() ?? 0) + Slack.report, ClientTime.longestWait)
+    return pauses.filter { $0.to + Swift.max($0.seconds, Horizon.calm) >= last.at }.map(\.seconds).max() ?? 0
   }
 
   /// Whether a client has failed so often and for so long that it is no single broken connection.
