@@ -47,7 +47,8 @@ struct ReservationFinder: ReadsObservations {
       return questions + [routes.doubleAddress, undatedFailover].compactMap(\.self)
     }
     // A client that writes shows that its way is open.
-    let doubts: [Finding] = end.writes?.basis == .shown ? [] : routes.questions + [routes.idleBackend].compacted()
+    let doubts: [Finding] =
+      end.writes?.basis == .shown ? [] : routes.questions + [routes.idleBackend, routes.uncheckedBackend].compacted()
     let present =
       [
         namesakes, finding(.partialView, by: nil, doubt), failingPod, unfinishedCopy,

@@ -28,6 +28,14 @@ struct RouteNotes: ReadsObservations {
     }
   }
 
+  var uncheckedBackend: Finding? {
+    guard let loss = tracks.routes.closures.last(where: { $0.backend != nil }), let start = loss.uncheckedStart else {
+      return nil
+    }
+    let clause: String = "no line shows that the backend \(loss.backend ?? "") has a server since the proxy's start"
+    return Finding(.openQuestion, by: [tracks.evidence(start)], clause)
+  }
+
   var doubleAddress: Finding? {
     let rivals: [AddressHistory.Holding] = tracks.routes.address.rivals
     guard let first = rivals.first else { return nil }

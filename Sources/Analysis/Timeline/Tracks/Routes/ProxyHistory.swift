@@ -47,6 +47,7 @@ public struct ProxyHistory: Sendable {
       transitions,
       starts: starts,
       sessions: occurrences.of(.proxySessionEnded),
+      takeovers: occurrences.of(.leaderAcquired),
       topology
     )
   }
@@ -152,6 +153,7 @@ public struct ProxyHistory: Sendable {
     _ transitions: [ProxyTransition],
     starts: [Occurrence],
     sessions: [Occurrence],
+    takeovers: [Occurrence],
     _ topology: Topology
   )
     -> [RouteClosure]
@@ -188,11 +190,29 @@ public struct ProxyHistory: Sendable {
       let session: Occurrence? = restarts.first.flatMap { first in
         served[key]?.after(index: first.index).first { $0.sessionStart >= first.at }
       }
-      let end: Instant? = [up?.at, start?.at, session?.sessionStart].compactMap(\.self).min()
+      let proof: Instant? = [up?.at, start?.at, session?.sessionStart].compactMap(\.self).min()
+      let unchecked: Occurrence? = restarts.first { precedesCheck($0, of: takeovers, lost: losses, like: line) }
+      var vacancy: RouteClosure = closure(in: Window(from: line.at, to: proof ?? unchecked?.at))
+      vacancy.uncheckedStart = proof == nil ? unchecked : nil
       latest[key] = found.count
-      found.append(closure(in: Window(from: line.at, to: end)))
+      found.append(vacancy)
     }
     return found
+  }
+
+  /// Whether a proxy started before it could check a new leader, and has not lost the backend since.
+  ///
+  /// It may then have taken that leader for UP without a line, as after a tool has rewritten its list of servers.
+  private static func precedesCheck(
+    _ start: Occurrence,
+    of takeovers: [Occurrence],
+    lost losses: [Occurrence],
+    like loss: Occurrence
+  ) -> Bool {
+    guard let takeover = takeovers.last(upTo: start.at), takeover.at > loss.at,
+      start.at < takeover.at + ProxyTime.checks
+    else { return false }
+    return !losses.after(index: takeover.index).contains { $0.source == loss.source && $0[.backend] == loss[.backend] }
   }
 
   /// Limits the work for each loss.

@@ -19,6 +19,8 @@ package struct RouteClosure: Sendable {
   var hurtsClients: Bool?
   /// False for a new start that may have been a reload.
   var isCertain: Bool = true
+  /// The start with which an empty backend ends, although no line shows that it has a server again.
+  package var uncheckedStart: Occurrence?
   /// Whether writes may have had another way.
   package var isParallel: Bool = false
   /// Whether the backend is empty because its only server is a standby.
