@@ -93,8 +93,22 @@ public struct Incident: Codable, Hashable, Sendable {
 
   /// The id of an incident that follows a line, by that line's source and its time as printed.
   package static func identifier(after printed: Int64, in source: String) -> String {
-    "incident-" + stableDigest("\(source)|\(printed)")
+    identifier(from: "incident-" + stableDigest("\(printed)").suffix(halfOfDigest), in: source)
   }
+
+  /// This id as it would be if its source had another name; nil unless one of `sources` has given it.
+  package func identifier(among sources: [String], renamedBy rename: (String) -> String) -> String? {
+    let moment = String(id.dropLast(Self.halfOfDigest))
+    let source: String? = sources.first { Self.identifier(from: moment, in: $0) == id }
+    return source.map { Self.identifier(from: moment, in: rename($0)) }
+  }
+
+  /// The first half depends only on the time, so that redaction can form the second one anew.
+  private static func identifier(from moment: String, in source: String) -> String {
+    moment + stableDigest("\(source)|\(moment)").suffix(halfOfDigest)
+  }
+
+  private static let halfOfDigest: Int = 8
 
   /// The id of an incident whose kind and start no later line changes, such as a lasting trouble.
   public static func identifier(cluster: String?, kind: IncidentKind, startedAt: Instant) -> String {

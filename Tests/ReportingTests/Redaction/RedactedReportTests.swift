@@ -29,13 +29,7 @@ struct RedactedReportTests {
     let plan = RedactionPlan(hidden: Set(Redactable.allCases), key: key)
     let redactor = Redactor(plan: plan, for: report, texts: files.flatMap(\.lines))
     let before = try Self.report(on: files.map { LogText(name: $0.name, lines: redactor.redacted(lines: $0.lines)) })
-    var after = redactor.redacted(report)
-    withKnownIssue("A redacted report forms its ids from the start, as it lacks the line that they follow") {
-      #expect(after.incidents.map(\.id) == before.incidents.map(\.id))
-    } when: {
-      !before.incidents.isEmpty
-    }
-    for (index, incident) in zip(after.incidents.indices, before.incidents) { after.incidents[index].id = incident.id }
+    let after = redactor.redacted(report)
     let difference = Self.difference(after, before)
     #expect(difference == nil, "\(difference ?? "")")
   }

@@ -47,10 +47,14 @@ extension Redactor {
       }
     }
     // An id that was derived from a name would let a reader test guesses of it.
-    for (index, incident) in redacted.incidents.enumerated() where hidesNamesOfServers {
-      let subject: String =
-        "\(redacted.cluster.name ?? "")|\(incident.risk?.code.rawValue ?? "")|\(incident.risk?.subject ?? "")"
-      redacted.incidents[index].id = Incident.identifier(after: incident.startedAt.milliseconds, in: subject)
+    let sources: [String] = report.input.sources.map(\.name)
+    for (index, incident) in report.incidents.enumerated() where hidesNamesOfServers {
+      func id(in cluster: String?) -> String {
+        Incident.identifier(cluster: cluster, kind: incident.kind, startedAt: incident.startedAt)
+      }
+      if incident.id == id(in: nil) { continue }
+      redacted.incidents[index].id =
+        incident.identifier(among: sources, renamedBy: self.redacted) ?? id(in: redacted.cluster.name)
     }
     return redacted
   }
