@@ -2,7 +2,7 @@
 component: patronictl
 name: patronictl and commands
 role: operation
-versions: "1.6 to 4.1"
+versions: "1.6 to 5.0"
 programs: [patronictl]
 
 messages:
@@ -12,11 +12,12 @@ messages:
     versions: ">=2.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\+ (?:Citus c|C)luster: (?<scope>[^\s()]+)(?: \((?:group: \d+, )?(?:(?<system_id>\d{5,20})|[a-z ]+)\))?(?:[ +-]|$)'
+    pattern: '\+ (?:Site: [^,]{1,64}, )?(?:Citus c|C)luster: (?<scope>[^\s()]+)(?: \((?:group: \d+, )?(?:(?<system_id>\d{5,20})|[a-z ]+)\))?(?:[ +-]|$)'
     event: cluster.listed
     examples:
       - {line: '+ Cluster: postgres-cluster (7537073505429905430) -----+', fields: {scope: postgres-cluster, system_id: '7537073505429905430'}, real: true}
       - {line: '+ Cluster: batman (6888600000123456789) ------+----+-----------+', fields: {scope: batman, system_id: '6888600000123456789'}}
+      - {line: '+ Site: north, Cluster: batman (6888600000123456789) ---+', fields: {scope: batman, system_id: '6888600000123456789'}}
       - {line: '+ Cluster: batman (uninitialized) -----+', fields: {scope: batman}}
       - {line: '+ Citus cluster: demo (group: 0, 7179854923829112860) ------+', fields: {scope: demo, system_id: '7179854923829112860'}}
       - {line: '+ Citus cluster: demo ----------+--------------+', fields: {scope: demo}}
@@ -30,39 +31,45 @@ messages:
     event: cluster.listed
     examples:
       - {line: '| Cluster: batman (6888600000123456789) |', fields: {scope: batman, system_id: '6888600000123456789'}}
-  - id: list_header_cluster
-    meaning: This is the header of patronictl's member list.
-    versions: "1.6"
-    origin: patroni/ctl.py
-    headless: true
-    # With the cluster's name in the first column.
-    pattern: '\| +Cluster +\| +(?:Group +\| +)?Member +\|'
-    event: cluster.listed
-    examples:
-      - {line: '|      Cluster     | Member | Host |  Role  |  State  | TL | Lag in MB |', fields: {}}
   - id: list_header
     meaning: This is the header of patronictl's member list.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\| +(?:Group +\| +)?Member +\| +'
+    pattern: '\|(?: +[A-Z][\w ]{1,30}\|){0,6}? +Member +\| +'
+    contains: ' Member '
+    event: cluster.listed
     examples:
-      - {line: '| Member | Host | Role    | State     | TL | Lag in MB |', real: true}
-      - {line: '| Member      | Host           | Role    | State     | TL | Receive LSN | Lag | Replay LSN | Lag |', real: true}
-      - {line: '| Group | Member | Host | Role | State | TL | Lag in MB |'}
+      - {line: '| Member | Host | Role    | State     | TL | Lag in MB |', fields: {}, real: true}
+      - {line: '| Member      | Host           | Role    | State     | TL | Receive LSN | Lag | Replay LSN | Lag |', fields: {}, real: true}
+      - {line: '| Group | Member | Host | Role | State | TL | Lag in MB |', fields: {}}
+      - {line: '| Site  | Member | Host | Role | State | TL | Receive LSN | Lag | Replay LSN | Lag |', fields: {}}
+      - {line: '|      Cluster     | Member | Host |  Role  |  State  | TL | Lag in MB |', fields: {}}
+  # These patterns read the usual order of the columns. Below a header, a row is brought into that order first.
+  - id: member_promoted
+    meaning: 'patronictl lists this member as promoted: it holds the leader lock, and its server is still leaving recovery.'
+    versions: ">=5.0"
+    origin: patroni/ctl.py
+    headless: true
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Promoted +\| +(?<state>[a-z][a-z ]*[a-z])? *\|'
+    contains: 'Promoted '
+    event: cluster.member_listed
+    set: {role: leader, action: promote}
+    examples:
+      - {line: '| pg2 | pg2 | Promoted | running |  1 |   |   |   |   |', fields: {role: leader, action: promote, member: pg2, host: pg2, state: running}}
   - id: member_leader
     meaning: 'patronictl lists this member as the leader: it holds the leader lock.'
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Leader +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Leader +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: 'Leader '
     event: cluster.member_listed
     set: {role: leader}
     examples:
       - {line: '| pg1    | pg1  | Leader  | running   |  1 |           |', fields: {role: leader, member: pg1, host: pg1, state: running, timeline: '1'}, real: true}
       - {line: '| pg1 | pg1 | Leader | running | 1 | |', fields: {role: leader, member: pg1, host: pg1, state: running, timeline: '1'}}
-      - {line: '| batman | pg1 | 10.0.0.11:5433 | Leader | running | 4 | 0 |', fields: {role: leader, scope: batman, member: pg1, host: '10.0.0.11', port: '5433', state: running, timeline: '4', lag: '0'}}
+      - {line: '| batman | pg1 | 10.0.0.11:5433 | Leader | running | 4 | 0 |', fields: {role: leader, member: pg1, host: '10.0.0.11', port: '5433', state: running, timeline: '4', lag: '0'}}
       - {line: '| 0 | coord1 | 172.27.0.10 | Leader | running | 1 | |', fields: {role: leader, member: coord1, host: '172.27.0.10', state: running, timeline: '1'}}
       - {line: '| pg1 | Leader | running |', fields: {role: leader, member: pg1, state: running}}
       - {line: '| patroni-1 | 172.18.0.4 | Leader | running | 2 |  |  |  |  |', fields: {role: leader, member: patroni-1, host: '172.18.0.4', state: running, timeline: '2'}}
@@ -79,10 +86,10 @@ messages:
       - {line: '| batman | pg1 | 10.0.0.11 |   *    | running |         0 |', fields: {role: leader, scope: batman, member: pg1, host: '10.0.0.11', state: running, lag: '0'}}
   - id: member_standby_leader
     meaning: patronictl lists this member as the leader of a standby cluster.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Standby [Ll]eader +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Standby [Ll]eader +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: ['Standby Leader ', 'Standby leader ']
     event: cluster.member_listed
     set: {role: standby_leader}
@@ -90,22 +97,22 @@ messages:
       - {line: '| sb1 | 10.0.1.11 | Standby Leader | streaming | 3 | |', fields: {role: standby_leader, member: sb1, host: '10.0.1.11', state: streaming, timeline: '3'}}
   - id: member_sync_standby
     meaning: patronictl lists this member as a synchronous standby.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Sync [Ss]tandby +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?:[0-9A-F]+/[0-9A-F]+|unknown) *\| *(?:\d+|unknown) *\|(?= *[0-9A-F]+/))?(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Sync [Ss]tandby +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?:[0-9A-F]+/[0-9A-F]+|unknown) *\| *(?:\d+|unknown) *\|(?= *[0-9A-F]+/))?(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: ['Sync Standby ', 'Sync standby ']
     event: cluster.member_listed
     set: {role: sync_standby}
     examples:
       - {line: '| pg2 | pg2 | Sync Standby | streaming | 1 | 0 |', fields: {role: sync_standby, member: pg2, host: pg2, state: streaming, timeline: '1', lag: '0'}}
-      - {line: '| batman | pg2 | 10.0.0.12 | Sync standby | running | 4 | 0.0 |', fields: {role: sync_standby, scope: batman, member: pg2, host: '10.0.0.12', state: running, timeline: '4', lag: '0'}}
+      - {line: '| batman | pg2 | 10.0.0.12 | Sync standby | running | 4 | 0.0 |', fields: {role: sync_standby, member: pg2, host: '10.0.0.12', state: running, timeline: '4', lag: '0'}}
   - id: member_quorum_standby
     meaning: patronictl lists this member as a standby that counts towards the quorum for synchronous commits.
     versions: ">=4.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Quorum Standby +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?:[0-9A-F]+/[0-9A-F]+|unknown) *\| *(?:\d+|unknown) *\|(?= *[0-9A-F]+/))?(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Quorum Standby +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?:[0-9A-F]+/[0-9A-F]+|unknown) *\| *(?:\d+|unknown) *\|(?= *[0-9A-F]+/))?(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: 'Quorum Standby '
     event: cluster.member_listed
     set: {role: sync_standby}
@@ -113,10 +120,10 @@ messages:
       - {line: '| pg2 | pg2 | Quorum Standby | streaming | 1 | 0 |', fields: {role: sync_standby, member: pg2, host: pg2, state: streaming, timeline: '1', lag: '0'}}
   - id: member_replica
     meaning: patronictl lists this member as a replica.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Replica +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?:[0-9A-F]+/[0-9A-F]+|unknown) *\| *(?:\d+|unknown) *\|(?= *[0-9A-F]+/))?(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?Replica +\| +(?<state>[a-z][a-z ]*[a-z])? *\|(?: *(?<timeline>\d+)? *\|(?: *(?:[0-9A-F]+/[0-9A-F]+|unknown) *\| *(?:\d+|unknown) *\|(?= *[0-9A-F]+/))?(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: 'Replica '
     event: cluster.member_listed
     set: {role: replica}
@@ -134,48 +141,48 @@ messages:
     origin: patroni/ctl.py
     headless: true
     # 1.6 leaves the role of a replica empty.
-    pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?\| +(?<state>running) +\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?\| +(?<state>running) +\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: 'running '
     event: cluster.member_listed
     set: {role: replica}
     examples:
-      - {line: '| batman | pg2 | 10.0.0.12 |        | running |  4 |         0 |', fields: {role: replica, scope: batman, member: pg2, host: '10.0.0.12', state: running, timeline: '4', lag: '0'}}
+      - {line: '| batman | pg2 | 10.0.0.12 |        | running |  4 |         0 |', fields: {role: replica, member: pg2, host: '10.0.0.12', state: running, timeline: '4', lag: '0'}}
   - id: member_unnamed_starting
     meaning: patronictl lists this member as a replica that is starting or failed to start.
     versions: "1.6"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?\| +(?<state>start(?:ing| failed)) +\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?\| +(?<state>start(?:ing| failed)) +\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: ['starting ', 'start failed ']
     event: cluster.member_listed
     set: {role: replica}
     examples:
-      - {line: '| batman | pg2 | 10.0.0.12 |        | start failed |    |   unknown |', fields: {role: replica, scope: batman, member: pg2, host: '10.0.0.12', state: 'start failed', lag: unknown}}
+      - {line: '| batman | pg2 | 10.0.0.12 |        | start failed |    |   unknown |', fields: {role: replica, member: pg2, host: '10.0.0.12', state: 'start failed', lag: unknown}}
   - id: member_unnamed_stopped
     meaning: patronictl lists this member as a replica that is stopped, is stopping or failed to stop.
     versions: "1.6"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?\| +(?<state>stop(?:ped|ping| failed)) +\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?\| +(?<state>stop(?:ped|ping| failed)) +\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: ['stopped ', 'stopping ', 'stop failed ']
     event: cluster.member_listed
     set: {role: replica}
     examples:
-      - {line: '| batman | pg2 | 10.0.0.12 |        | stopped |    |   unknown |', fields: {role: replica, scope: batman, member: pg2, host: '10.0.0.12', state: stopped, lag: unknown}}
+      - {line: '| batman | pg2 | 10.0.0.12 |        | stopped |    |   unknown |', fields: {role: replica, member: pg2, host: '10.0.0.12', state: stopped, lag: unknown}}
   - id: member_unnamed_creating
     meaning: patronictl lists this member as a replica that is still being created.
     versions: "1.6"
     origin: patroni/ctl.py
     headless: true
-    pattern: '\| +(?:\d+ +\| +|(?<scope>[^|\s]+) +\| +)??(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?\| +(?<state>creating replica) +\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
+    pattern: '\| +(?:[^|\s]+ +\| +){0,3}?(?:\+ )?(?<member>[^|\s]+) +\| +(?:(?<host>\[[0-9A-Fa-f:]+\]|[^|\s:]+)?(?::(?<port>\d+))? *\| +)?\| +(?<state>creating replica) +\|(?: *(?<timeline>\d+)? *\|(?: *(?<lsn>[0-9A-F]+/[0-9A-F]+) *\|)? *(?<lag>\d+|unknown)?(?:\.\d+)? *\|)?'
     contains: 'creating replica '
     event: cluster.member_listed
     set: {role: replica}
     examples:
-      - {line: '| batman | pg2 | 10.0.0.12 |        | creating replica |    |   unknown |', fields: {role: replica, scope: batman, member: pg2, host: '10.0.0.12', state: 'creating replica', lag: unknown}}
+      - {line: '| batman | pg2 | 10.0.0.12 |        | creating replica |    |   unknown |', fields: {role: replica, member: pg2, host: '10.0.0.12', state: 'creating replica', lag: unknown}}
   - id: border
     meaning: This line is the border of a table.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '\+---[-+]*$'
@@ -185,7 +192,7 @@ messages:
       - '+ Cluster: postgres-cluster (7537073505429905430) -----+'
   - id: maintenance
     meaning: 'The cluster is in maintenance mode: automatic failover is off.'
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: ' *Maintenance mode: on'
@@ -194,7 +201,7 @@ messages:
       - {line: ' Maintenance mode: on', fields: {}}
   - id: switchover_scheduled
     meaning: A switchover is scheduled for the time shown.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: ' *Switchover scheduled at: (?<time>\S+)'
@@ -215,16 +222,16 @@ messages:
   # --- the same in machine formats ----------------------------------------------------------------------------------
   - id: tsv_header
     meaning: This is the header of patronictl's member list in tab-separated format.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: 'Cluster\t(?:Group\t)?Member\t'
+    pattern: 'Cluster\t(?:[A-Z][\w ]{1,30}\t){0,5}?Member\t'
     event: cluster.listed
     examples:
       - {line: "Cluster\tMember\tHost\tRole\tState\tTL\tLag in MB", fields: {}}
   - id: tsv_leader
     meaning: 'patronictl lists this member as the leader: it holds the leader lock.'
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?<scope>[^\t]+)\t(?:\d+\t)?(?<member>[^\t]+)\t(?<host>\[[0-9A-Fa-f:]+\]|[^\t:]+)?(?::(?<port>\d+))?\tLeader\t(?<state>[a-z][a-z ]*)?(?:\t(?<timeline>\d+)?(?:\t(?<lsn>[0-9A-F]+/[0-9A-F]+))?(?:\t(?<lag>\d+|unknown))?)?'
@@ -236,7 +243,7 @@ messages:
       - {line: "postgres-cluster\tpg1\tpg1\tLeader\trunning\t1\t", fields: {role: leader, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1'}}
   - id: tsv_standby_leader
     meaning: patronictl lists this member as the leader of a standby cluster.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?<scope>[^\t]+)\t(?:\d+\t)?(?<member>[^\t]+)\t(?<host>\[[0-9A-Fa-f:]+\]|[^\t:]+)?(?::(?<port>\d+))?\tStandby Leader\t(?<state>[a-z][a-z ]*)?(?:\t(?<timeline>\d+)?(?:\t(?<lsn>[0-9A-F]+/[0-9A-F]+))?(?:\t(?<lag>\d+|unknown))?)?'
@@ -247,7 +254,7 @@ messages:
       - {line: "postgres-cluster\tpg1\tpg1\tStandby Leader\trunning\t1\t0", fields: {role: standby_leader, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1', lag: '0'}}
   - id: tsv_sync_standby
     meaning: patronictl lists this member as a synchronous standby.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?<scope>[^\t]+)\t(?:\d+\t)?(?<member>[^\t]+)\t(?<host>\[[0-9A-Fa-f:]+\]|[^\t:]+)?(?::(?<port>\d+))?\tSync Standby\t(?<state>[a-z][a-z ]*)?(?:\t(?<timeline>\d+)?(?:\t(?<lsn>[0-9A-F]+/[0-9A-F]+))?(?:\t(?<lag>\d+|unknown))?)?'
@@ -269,7 +276,7 @@ messages:
       - {line: "postgres-cluster\tpg1\tpg1\tQuorum Standby\trunning\t1\t0", fields: {role: sync_standby, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1', lag: '0'}}
   - id: tsv_replica
     meaning: patronictl lists this member as a replica.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?<scope>[^\t]+)\t(?:\d+\t)?(?<member>[^\t]+)\t(?<host>\[[0-9A-Fa-f:]+\]|[^\t:]+)?(?::(?<port>\d+))?\tReplica\t(?<state>[a-z][a-z ]*)?(?:\t(?<timeline>\d+)?(?:\t(?<lsn>[0-9A-F]+/[0-9A-F]+))?(?:\t(?<lag>\d+|unknown))?)?'
@@ -279,9 +286,20 @@ messages:
     examples:
       - {line: "postgres-cluster\tpg1\tpg1\tReplica\trunning\t1\t0", fields: {role: replica, scope: postgres-cluster, member: pg1, host: pg1, state: running, timeline: '1', lag: '0'}}
       - {line: "batman\tpg2\tpg2:5433\tReplica\tstreaming\t1\t0/4000060\t0\t0/4000060\t0", fields: {role: replica, scope: batman, member: pg2, host: pg2, port: '5433', state: streaming, timeline: '1', lsn: '0/4000060', lag: '0'}}
+  - id: member_by_header
+    meaning: patronictl lists a member, in columns that only the table's header explains.
+    versions: ">=5.0"
+    origin: patroni/ctl.py
+    headless: true
+    pattern: '(?:\|(?:[^|]*+\|){1,12}? ++|(?:[^\t|]*+\t){2,12}?)(?:(?:Standby )?Leader|Promoted|Replica|(?:Sync|Quorum) Standby)(?: ++\||\t)'
+    contains: ['Leader', 'Promoted', 'Replica', 'Standby']
+    event: cluster.member_listed
+    examples:
+      - {line: "batman\tnorth\tpg1\tpg1\tLeader\trunning\t1\t", fields: {}}
+      - {line: '| pg2 | pg2 | Replica | Rack 4 | streaming | 1 | 0 |', fields: {}}
   - id: json_list
     meaning: This is patronictl's member list in JSON; failscope does not read the members from it.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '\[\{"Cluster": "(?<scope>[^"]+)"'
@@ -290,7 +308,7 @@ messages:
       - {line: '[{"Cluster": "postgres-cluster", "Member": "pg1", "Host": "pg1", "Role": "Leader", "State": "running", "TL": 1}]', fields: {scope: postgres-cluster}}
   - id: yaml_list
     meaning: This starts an entry of patronictl's member list in YAML; failscope does not read its details.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     block: true
@@ -301,7 +319,7 @@ messages:
   # --- patronictl history -------------------------------------------------------------------------------------------
   - id: history_header
     meaning: This is the header of patronictl's timeline history.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '\| +TL +\| +LSN \| Reason '
@@ -310,7 +328,7 @@ messages:
       - {line: '| TL |      LSN | Reason                       |'}
   - id: history_row
     meaning: A timeline ended at this position (a decimal number of bytes) when the new leader was promoted.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '\| +(?<timeline>\d+) +\| +(?<lsn>\d+) +\| +(?<reason>no recovery target specified) *\|(?: +(?<time>\d\S+)? *\|)?(?: +(?<leader>[^|\s]+)? *\|)?'
@@ -322,7 +340,7 @@ messages:
       - {line: '|  1 | 25623960 | no recovery target specified |', fields: {timeline: '1', lsn: '25623960', reason: 'no recovery target specified'}}
   - id: history_row_transaction
     meaning: A timeline ended at a recovery target.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '\| +(?<timeline>\d+) +\| +(?<lsn>\d+) +\| +(?<reason>(?:before|after) transaction [^|]*[^| ]) *\|(?: +(?<time>\d\S+)? *\|)?(?: +(?<leader>[^|\s]+)? *\|)?'
@@ -332,7 +350,7 @@ messages:
       - {line: '|  1 | 25623960 | before transaction 1234 | 2025-08-10T21:57:59+00:00 | pg2 |', fields: {timeline: '1', lsn: '25623960', reason: 'before transaction 1234', time: '2025-08-10T21:57:59+00:00', leader: pg2}}
   - id: history_row_restore_point
     meaning: A timeline ended at a restore point.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '\| +(?<timeline>\d+) +\| +(?<lsn>\d+) +\| +(?<reason>at restore point [^|]*[^| ]) *\|(?: +(?<time>\d\S+)? *\|)?(?: +(?<leader>[^|\s]+)? *\|)?'
@@ -342,7 +360,7 @@ messages:
       - {line: '|  1 | 25623960 | at restore point "before_upgrade" | 2025-08-10T21:57:59+00:00 | pg2 |', fields: {timeline: '1', lsn: '25623960', reason: 'at restore point "before_upgrade"', time: '2025-08-10T21:57:59+00:00', leader: pg2}}
   - id: history_row_consistency
     meaning: A timeline ended as soon as the data was consistent.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '\| +(?<timeline>\d+) +\| +(?<lsn>\d+) +\| +(?<reason>reached consistency) *\|(?: +(?<time>\d\S+)? *\|)?(?: +(?<leader>[^|\s]+)? *\|)?'
@@ -352,7 +370,7 @@ messages:
       - {line: '|  1 | 25623960 | reached consistency | 2025-08-10T21:57:59+00:00 | pg2 |', fields: {timeline: '1', lsn: '25623960', reason: 'reached consistency', time: '2025-08-10T21:57:59+00:00', leader: pg2}}
   - id: history_tsv
     meaning: A timeline ended at this position (a decimal number of bytes).
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?<timeline>\d+)\t(?<lsn>\d+)\t(?<reason>no recovery target specified)(?:\t(?<time>\d\S+)?)?(?:\t(?<leader>\S+))?'
@@ -373,7 +391,7 @@ messages:
       - {line: '*failure*', fields: {action: upgrade, state: failed}}
   - id: switchover_done
     meaning: The switchover is done.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/api.py
     headless: true
     pattern: '(?:(?<time>\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\S*) )?Successfully switched over to "(?<member>[^"]+)"'
@@ -384,7 +402,7 @@ messages:
       - {line: '2025-08-10 22:10:09.11870 Successfully switched over to "pg1"', fields: {action: switchover, state: done, time: '2025-08-10 22:10:09.11870', member: pg1}}
   - id: failover_done
     meaning: The manual failover is done.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/api.py
     headless: true
     pattern: '(?:(?<time>\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\S*) )?Successfully failed over to "(?<member>[^"]+)"'
@@ -395,7 +413,7 @@ messages:
       - {line: '2025-08-10 22:10:09.11870 Successfully failed over to "pg1"', fields: {action: failover, state: done, time: '2025-08-10 22:10:09.11870', member: pg1}}
   - id: switched_elsewhere
     meaning: The switchover promoted a different member than the one requested.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/api.py
     headless: true
     pattern: '(?:(?<time>\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\S*) )?Switched over to "(?<member>[^"]+)" instead of '
@@ -406,7 +424,7 @@ messages:
       - {line: '2025-08-10 22:10:09.11870 Switched over to "pg3" instead of "pg2"', fields: {action: switchover, state: done, time: '2025-08-10 22:10:09.11870', member: pg3}}
   - id: failed_over_elsewhere
     meaning: The failover promoted a different member than the one requested.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/api.py
     headless: true
     pattern: '(?:(?<time>\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\S*) )?Failed over to "(?<member>[^"]+)" instead of '
@@ -417,7 +435,7 @@ messages:
       - {line: '2025-08-10 22:10:09.11870 Failed over to "pg3" instead of "pg2"', fields: {action: failover, state: done, time: '2025-08-10 22:10:09.11870', member: pg3}}
   - id: switchover_failed
     meaning: The switchover was refused or went wrong.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Switchover failed, details: (?<code>\d+), (?<error>.{1,400})$'
@@ -427,7 +445,7 @@ messages:
       - {line: 'Switchover failed, details: 412, leader name does not match', fields: {action: switchover, state: failed, code: '412', error: 'leader name does not match'}}
   - id: switchover_scheduled_ok
     meaning: The switchover was scheduled for later.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/api.py
     headless: true
     pattern: '(?:(?<time>\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\S*) )?Switchover scheduled$'
@@ -438,7 +456,7 @@ messages:
       - {line: '2025-08-10 22:10:09.11870 Switchover scheduled', fields: {action: switchover, state: done, time: '2025-08-10 22:10:09.11870'}}
   - id: failover_failed
     meaning: The failover was refused or went wrong.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Failover failed, details: (?<code>\d+), (?<error>.{1,400})$'
@@ -448,7 +466,7 @@ messages:
       - {line: 'Failover failed, details: 412, leader name does not match', fields: {action: failover, state: failed, code: '412', error: 'leader name does not match'}}
   - id: failover_scheduled_ok
     meaning: The failover was scheduled for later.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/api.py
     headless: true
     pattern: '(?:(?<time>\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\S*) )?Failover scheduled$'
@@ -459,7 +477,7 @@ messages:
       - {line: '2025-08-10 22:10:09.11870 Failover scheduled', fields: {action: failover, state: done, time: '2025-08-10 22:10:09.11870'}}
   - id: reinit_accepted
     meaning: Patroni accepted the reinit; the member is being rebuilt in the background.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Success: reinitialize (?:for|on) member (?<member>\S+)'
@@ -469,7 +487,7 @@ messages:
       - {line: 'Success: reinitialize for member pg1', fields: {action: reinit, state: done, member: pg1}}
   - id: reinit_refused
     meaning: The request to reinitialize the member failed.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Failed: reinitialize (?:for|on) member (?<member>[^\s,]+), status code=(?<code>\d+), \((?<error>.{1,400})\)$'
@@ -479,7 +497,7 @@ messages:
       - {line: 'Failed: reinitialize for member pg1, status code=503, (restart already in progress)', fields: {action: reinit, state: failed, member: pg1, code: '503', error: 'restart already in progress'}}
   - id: restart_accepted
     meaning: The member was restarted.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Success: restart (?:for|on) member (?<member>\S+)'
@@ -489,7 +507,7 @@ messages:
       - {line: 'Success: restart on member pg1', fields: {action: restart, state: done, member: pg1}}
   - id: restart_refused
     meaning: The request to restart the member failed.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Failed: restart (?:for|on) member (?<member>[^\s,]+), status code=(?<code>\d+), \((?<error>.{1,400})\)$'
@@ -499,7 +517,7 @@ messages:
       - {line: 'Failed: restart on member pg1, status code=503, (restart already in progress)', fields: {action: restart, state: failed, member: pg1, code: '503', error: 'restart already in progress'}}
   - id: reload_accepted
     meaning: The member will reload its configuration.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Success: reload (?:for|on) member (?<member>\S+)'
@@ -509,7 +527,7 @@ messages:
       - {line: 'Success: reload on member pg1', fields: {action: reload, state: done, member: pg1}}
   - id: reload_refused
     meaning: The request to reload the member's configuration failed.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Failed: reload (?:for|on) member (?<member>[^\s,]+), status code=(?<code>\d+), \((?<error>.{1,400})\)$'
@@ -519,7 +537,7 @@ messages:
       - {line: 'Failed: reload on member pg1, status code=503, (restart already in progress)', fields: {action: reload, state: failed, member: pg1, code: '503', error: 'restart already in progress'}}
   - id: reinit_completed
     meaning: 'The reinit is complete: the member has been rebuilt.'
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Reinitialize is completed on: (?<member>\S+)'
@@ -529,7 +547,7 @@ messages:
       - {line: 'Reinitialize is completed on: pg1', fields: {action: reinit, state: done, member: pg1}}
   - id: reinit_waiting
     meaning: patronictl is waiting for the reinit to finish.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Waiting for reinitialize to complete on: '
@@ -537,7 +555,7 @@ messages:
       - {line: 'Waiting for reinitialize to complete on: pg1'}
   - id: restart_scheduled
     meaning: The restart was scheduled for later.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Success: restart scheduled on member (?<member>\S+)'
@@ -547,7 +565,7 @@ messages:
       - {line: 'Success: restart scheduled on member pg1', fields: {action: restart, state: done, member: pg1}}
   - id: restart_already_scheduled
     meaning: The restart was not scheduled because the member already has a scheduled restart.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Failed: another restart is already scheduled on member (?<member>[^\s,]+)'
@@ -557,7 +575,7 @@ messages:
       - {line: 'Failed: another restart is already scheduled on member pg1, status code=409, (Another restart is already scheduled)', fields: {action: restart, state: failed, member: pg1}}
   - id: paused
     meaning: 'The cluster is in maintenance mode: automatic failover is off.'
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Success: cluster management is paused'
@@ -567,7 +585,7 @@ messages:
       - {line: 'Success: cluster management is paused', fields: {action: pause, state: done}}
   - id: resumed
     meaning: Automatic failover is switched on again.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Success: cluster management is resumed'
@@ -577,7 +595,7 @@ messages:
       - {line: 'Success: cluster management is resumed', fields: {action: resume, state: done}}
   - id: pause_waiting
     meaning: patronictl is waiting until all members have seen the pause or resume request.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '''(?:pause|resume)'' request sent, waiting until it is recognized'
@@ -585,7 +603,7 @@ messages:
       - {line: '''pause'' request sent, waiting until it is recognized by all nodes'}
   - id: reload_received
     meaning: The member will reload its configuration.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Reload request received for member (?<member>\S+) and will be processed'
@@ -595,7 +613,7 @@ messages:
       - {line: 'Reload request received for member pg1 and will be processed within 10 seconds', fields: {action: reload, state: done, member: pg1}}
   - id: configuration_changed
     meaning: The configuration of the whole cluster was changed.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Configuration changed$'
@@ -605,7 +623,7 @@ messages:
       - {line: 'Configuration changed', fields: {action: edit-config, state: done}}
   - id: flushed_switchover
     meaning: A scheduled switchover was cancelled.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Success: scheduled switchover deleted'
@@ -615,7 +633,7 @@ messages:
       - {line: 'Success: scheduled switchover deleted', fields: {action: flush, state: done}}
   - id: flushed_restart
     meaning: A scheduled restart was cancelled.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Success: flush scheduled restart for member (?<member>\S+)'
@@ -625,7 +643,7 @@ messages:
       - {line: 'Success: flush scheduled restart for member pg1', fields: {action: flush, state: done, member: pg1}}
   - id: error_no_leader
     meaning: The cluster has no leader, so nothing can be switched over.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>This cluster has no (?:leader|master))'
@@ -636,7 +654,7 @@ messages:
       - {line: 'Error: This cluster has no master', fields: {state: failed, error: 'This cluster has no master'}}
   - id: error_no_candidates
     meaning: No other member can take over.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>No candidates found to (?<action>\w+) to)'
@@ -646,7 +664,7 @@ messages:
       - {line: 'Error: No candidates found to switchover to', fields: {state: failed, error: 'No candidates found to switchover to', action: switchover}}
   - id: error_configuration
     meaning: patronictl found no DCS settings in its configuration.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>Can not find suitable configuration of distributed configuration store)'
@@ -656,7 +674,7 @@ messages:
       - {line: 'Error: Can not find suitable configuration of distributed configuration store', fields: {state: failed, error: 'Can not find suitable configuration of distributed configuration store'}}
   - id: error_not_leader
     meaning: The member named as leader in the command is not the leader.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>Member (?<member>\S+) is not the leader of cluster \S+)'
@@ -666,7 +684,7 @@ messages:
       - {line: 'Error: Member pg2 is not the leader of cluster postgres-cluster', fields: {state: failed, member: pg2, error: 'Member pg2 is not the leader of cluster postgres-cluster'}}
   - id: error_candidate
     meaning: The candidate named in the command does not exist or cannot take over.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>Candidate (?<member>\S+) (?:does not exist|is not|is already|has )[^\n]{0,120})'
@@ -676,7 +694,7 @@ messages:
       - {line: 'Error: Candidate pg9 does not exist!', fields: {state: failed, member: pg9, error: 'Candidate pg9 does not exist!'}}
   - id: error_same
     meaning: patronictl refused the switchover because the candidate is already the leader.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>Switchover target and source are the same)'
@@ -686,7 +704,7 @@ messages:
       - {line: 'Error: Switchover target and source are the same.', fields: {action: switchover, state: failed, error: 'Switchover target and source are the same'}}
   - id: error_needs_candidate
     meaning: patronictl refused the failover because no candidate was named.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>Failover could be performed only to a specific candidate)'
@@ -696,7 +714,7 @@ messages:
       - {line: 'Error: Failover could be performed only to a specific candidate', fields: {action: failover, state: failed, error: 'Failover could be performed only to a specific candidate'}}
   - id: error_already_paused
     meaning: The cluster is already paused.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>Cluster is already paused)'
@@ -706,7 +724,7 @@ messages:
       - {line: 'Error: Cluster is already paused', fields: {action: pause, state: failed, error: 'Cluster is already paused'}}
   - id: error_not_paused
     meaning: The cluster is not paused, so there is nothing to resume.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>Cluster is not paused)'
@@ -716,7 +734,7 @@ messages:
       - {line: 'Error: Cluster is not paused', fields: {action: resume, state: failed, error: 'Cluster is not paused'}}
   - id: error_aborted
     meaning: The patronictl command was aborted, by the user or by a failed check.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Error: (?<error>Abort(?:ed|ing)(?: (?<action>\w+))?)'
@@ -727,7 +745,7 @@ messages:
       - {line: 'Error: Aborted', fields: {state: failed, error: Aborted}}
   - id: error_store
     meaning: patronictl cannot reach etcd.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) - (?:ERROR|WARNING) - Failed to get list of machines from (?<address>\S+): (?<error>.{1,400})$'
@@ -737,7 +755,7 @@ messages:
       - {line: '2025-08-10 21:57:50,110 - ERROR - Failed to get list of machines from http://etcd1:2379/v3: MaxRetryError(''Connection refused'')', fields: {time: '2025-08-10 21:57:50,110', address: 'http://etcd1:2379/v3', error: 'MaxRetryError(''Connection refused'')'}}
   - id: error_store_request
     meaning: A request from patronictl to one of the endpoints of the DCS failed.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) - (?:ERROR|WARNING) - Request to server (?<address>\S+) failed: (?<error>.{1,400})$'
@@ -748,7 +766,7 @@ messages:
   # --- questions that patronictl asks -------------------------------------------------------------------------------
   - id: prompt_leader
     meaning: patronictl asked for the name of the current primary.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:Primary|Current primary) \[[^\]]*\]: ?'
@@ -756,7 +774,7 @@ messages:
       - {line: 'Primary [pg1]: pg1'}
   - id: prompt_candidate
     meaning: patronictl asked which member should take over.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Candidate \[[^\]]*\] \[\]:'
@@ -764,7 +782,7 @@ messages:
       - {line: 'Candidate [''pg2''] []: pg2'}
   - id: prompt_when
     meaning: patronictl asked when the switchover, failover or restart should take place.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'When should the (?:switchover|failover|restart) take place'
@@ -772,7 +790,7 @@ messages:
       - {line: 'When should the switchover take place (e.g. 2025-08-10T22:57 )  [now]:'}
   - id: prompt_sure
     meaning: patronictl asked for confirmation.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Are you sure you want to '
@@ -780,7 +798,7 @@ messages:
       - {line: 'Are you sure you want to switchover cluster postgres-cluster, demoting current leader pg1? [y/N]: y'}
   - id: prompt_reinit
     meaning: patronictl asked which member the command should apply to.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Which member do you want to '
@@ -788,7 +806,7 @@ messages:
       - {line: 'Which member do you want to reinitialize [pg1, pg2]? []: pg1'}
   - id: prompt_version
     meaning: patronictl asked whether to restart only members below a given PostgreSQL version.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Restart if the PostgreSQL version is less than provided'
@@ -796,7 +814,7 @@ messages:
       - {line: 'Restart if the PostgreSQL version is less than provided (e.g. 9.5.2)  []:'}
   - id: prompt_apply
     meaning: patronictl asked whether to apply the configuration changes.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Apply these changes\? \[y/N\]:'
@@ -804,7 +822,7 @@ messages:
       - {line: 'Apply these changes? [y/N]: y'}
   - id: prompt_remove
     meaning: patronictl warned that it is about to remove the cluster's state from the DCS.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'You are about to remove all information in DCS for '
@@ -812,7 +830,7 @@ messages:
       - {line: 'You are about to remove all information in DCS for postgres-cluster, please type: "Yes I am aware": Yes I am aware'}
   - id: prompt_remove_name
     meaning: patronictl asked for the name of the cluster to confirm its removal.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Please confirm the cluster name to remove'
@@ -820,7 +838,7 @@ messages:
       - {line: 'Please confirm the cluster name to remove: postgres-cluster'}
   - id: prompt_remove_leader
     meaning: patronictl asked for the leader's name to confirm the removal of a healthy cluster.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'This cluster currently is healthy\. Please specify the '
@@ -828,7 +846,7 @@ messages:
       - {line: 'This cluster currently is healthy. Please specify the leader name to continue: pg1'}
   - id: topology_title
     meaning: patronictl is about to print the current members of the cluster.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'Current cluster topology'
@@ -836,7 +854,7 @@ messages:
       - {line: 'Current cluster topology'}
   - id: version
     meaning: patronictl printed its version.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: 'patronictl version \d'
@@ -862,7 +880,7 @@ messages:
       - {line: '```text'}
   - id: configuration_line
     meaning: This is a cluster setting, as printed by patronictl show-config or edit-config.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: ' {0,4}(?:loop_wait|ttl|retry_timeout|maximum_lag_on_failover|maximum_lag_on_syncnode|failsafe_mode|synchronous_mode|synchronous_mode_strict|synchronous_node_count|primary_start_timeout|master_start_timeout|primary_stop_timeout|master_stop_timeout|use_pg_rewind|use_slots|check_timeline): ?\S+$'
@@ -890,7 +908,7 @@ messages:
   # --- patronictl commands as typed ---------------------------------------------------------------------------------
   - id: command_list
     meaning: Somebody listed the cluster's members.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +list(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -905,7 +923,7 @@ messages:
       - {line: 'sudo -u postgres /opt/patroni/bin/patronictl -c /etc/patroni.yml list', fields: {action: list}}
   - id: command_topology
     meaning: Somebody listed the cluster's replication topology.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +topology(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -916,7 +934,7 @@ messages:
       - {line: '$ patronictl -c /etc/patroni.yml topology', fields: {action: topology}}
   - id: command_history
     meaning: Somebody listed the cluster's failover history.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +history(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -927,7 +945,7 @@ messages:
       - {line: '$ patronictl -c /etc/patroni.yml history batman', fields: {action: history, scope: batman}}
   - id: command_show_config
     meaning: Somebody looked at the configuration.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +show-config(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -938,7 +956,7 @@ messages:
       - {line: '$ patronictl -c /etc/patroni.yml show-config', fields: {action: show-config}}
   - id: command_pause
     meaning: Somebody switched automatic failover off.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +pause(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -950,7 +968,7 @@ messages:
       - {line: '$ patronictl pause batman', fields: {action: pause, scope: batman}}
   - id: command_resume
     meaning: Somebody switched automatic failover on again.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +resume(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -961,7 +979,7 @@ messages:
       - {line: '$ docker exec pg1 patronictl -c /etc/patroni.yml resume', fields: {action: resume}}
   - id: command_edit_config
     meaning: Somebody changed the configuration of the whole cluster.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +edit-config(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -972,7 +990,7 @@ messages:
       - {line: '$ patronictl -c /etc/patroni.yml edit-config -s failsafe_mode=true --force', fields: {action: edit-config}}
   - id: command_remove
     meaning: Somebody ran patronictl remove, which deletes the cluster's state from the DCS.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +remove(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -983,7 +1001,7 @@ messages:
       - {line: '$ patronictl -c /etc/patroni.yml remove batman', fields: {action: remove, scope: batman}}
   - id: command_flush
     meaning: Somebody cancelled a scheduled switchover or restart.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +flush(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -994,7 +1012,7 @@ messages:
       - {line: '$ patronictl flush batman switchover', fields: {action: flush, scope: batman}}
   - id: command_demote_cluster
     meaning: Somebody turned the cluster into a standby cluster.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +demote-cluster(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -1005,7 +1023,7 @@ messages:
       - {line: '$ patronictl demote-cluster batman', fields: {action: demote-cluster, scope: batman}}
   - id: command_promote_cluster
     meaning: Somebody promoted a standby cluster to a primary cluster.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +promote-cluster(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -1016,7 +1034,7 @@ messages:
       - {line: '$ patronictl promote-cluster batman', fields: {action: promote-cluster, scope: batman}}
   - id: command_reinit
     meaning: Somebody ran patronictl reinit, which deletes a member's data and rebuilds it.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +reinit(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<member>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -1029,7 +1047,7 @@ messages:
       - {line: '[root@pg1 ~]# patronictl reinit --force batman pg2 --wait', fields: {action: reinit, scope: batman, member: pg2}}
   - id: command_restart
     meaning: Somebody restarted PostgreSQL with patronictl.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +restart(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<member>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -1041,7 +1059,7 @@ messages:
       - {line: '$ patronictl restart batman -r replica --pending', fields: {action: restart, scope: batman}}
   - id: command_reload
     meaning: Somebody reloaded the configuration with patronictl.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +reload(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<scope>[^\s;|&"''#-][^\s;|&"'']*))?(?: +(?:--?(?:role|r|scheduled|timeout|pg-version|group|format|f|w|apply|replace|s|set|p|pg)[= ]+[^\s;|&"''#-][^\s;|&"'']*|--?[\w-]+)){0,8}(?: +(?<member>[^\s;|&"''#-][^\s;|&"'']*))?'
@@ -1052,7 +1070,7 @@ messages:
       - {line: '$ patronictl -c /etc/patroni.yml reload batman pg2', fields: {action: reload, scope: batman, member: pg2}}
   - id: command_switchover
     meaning: Somebody requested a switchover.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +switchover(?: +(?:--?(?:leader|master|primary)[= ]+(?<leader>[^\s;|&"''#-][^\s;|&"'']*)|--candidate[= ]+(?<candidate>[^\s;|&"''#-][^\s;|&"'']*)|--scheduled[= ]+(?<scheduled_at>[^\s;|&"''#-][^\s;|&"'']*)|--group[= ]+\d+|--?[\w-]+|(?<scope>[^\s;|&"''#-][^\s;|&"'']*))){0,12}'
@@ -1065,7 +1083,7 @@ messages:
       - {line: '$ patronictl switchover', fields: {action: switchover}}
   - id: command_failover
     meaning: Somebody asked for a manual failover.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +failover(?: +(?:--?(?:leader|master|primary)[= ]+(?<leader>[^\s;|&"''#-][^\s;|&"'']*)|--candidate[= ]+(?<candidate>[^\s;|&"''#-][^\s;|&"'']*)|--scheduled[= ]+(?<scheduled_at>[^\s;|&"''#-][^\s;|&"'']*)|--group[= ]+\d+|--?[\w-]+|(?<scope>[^\s;|&"''#-][^\s;|&"'']*))){0,12}'
@@ -1076,7 +1094,7 @@ messages:
       - {line: '$ patronictl -c /etc/patroni.yml failover --candidate pg2 --force # no leader left', fields: {action: failover, candidate: pg2}}
   - id: command_other
     meaning: Somebody ran a patronictl command.
-    versions: "1.6-4.1"
+    versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
     pattern: '(?:\[?[\w.-]+@[\w.-]+[^$#%>]{0,80}[$#%>] +|[$#%>] +)?(?:[A-Z_]+=\S+ +){0,3}(?:(?:sudo|docker|docker-compose|podman|kubectl|oc|ssh|su|runuser|crictl|nerdctl|time|env)(?: +[^\s|;&]+){0,14}? +["'']?)?(?:[\w./~-]*/)?patronictl(?: +-{1,2}[\w-]+(?:[= ]+[^\s-]\S*)?){0,4}? +[\w-]+'

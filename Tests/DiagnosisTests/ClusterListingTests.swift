@@ -25,6 +25,12 @@ struct ClusterListingTests {
     #expect(!verdict(paused).headline.contains("No leader"), "its primary may go on")
   }
 
+  @Test("A member that is being promoted holds the lock, and gives no all-clear")
+  func promoted() {
+    let rows = listing("member=pg1 role=leader action=promote state=running", "member=pg2 role=replica state=streaming")
+    #expect(verdict(rows).status != .healthy && verdict(rows).headline.contains("pg1 holds the leader lock"))
+  }
+
   @Test("A leader whose server is down accepts no writes")
   func leaderDown() {
     let rows = listing("member=pg1 role=leader state=stopped", "member=pg2 role=replica state=running timeline=4")

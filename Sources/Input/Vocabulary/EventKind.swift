@@ -462,7 +462,8 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   // MARK: What tools list
   /// A listing of the cluster begins. `scope`, `system_id`.
   case clusterListed = "cluster.listed"
-  /// One member of a listing. `member` (*required*), `host`, `role`, `state`, `timeline`, `lag`.
+  /// One member of a listing. `member` (*required*), `host`, `role`, `state`, `timeline`, `lag`; `action`:
+  /// `promote` for a leader whose server is still leaving recovery.
   case clusterMemberListed = "cluster.member_listed"
   /// One entry of the timeline history. `timeline`, `lsn`, `reason`, `time`, `leader`.
   case clusterHistoryListed = "cluster.history_listed"

@@ -1,4 +1,5 @@
 import Model
+import Parsers
 @testable import Reading
 
 /// A small catalogue that has one of each thing.
@@ -143,7 +144,9 @@ enum Fixture {
   }
 
   /// What a classifier makes of lines of source 0.
-  static func classified(_ lines: [String], program: String? = nil) -> Classified {
+  static func classified(_ lines: [String], program: String? = nil, catalogue: ParserCatalogue = catalogue)
+    -> Classified
+  {
     var classifier = Classifier(catalogue: catalogue)
     var output = Classified()
     classifier.consume(batch(lines.map { (0, $0) }, program: program), into: &output)

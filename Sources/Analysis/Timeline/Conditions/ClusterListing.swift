@@ -80,6 +80,9 @@ public struct ClusterListing {
     guard texts.isEmpty else { return texts.joined(separator: ", and ") }
     guard isLatest else { return nil }
     if let missing { return "\(missing) is no longer listed" }
+    if let promoted = leaders.first(where: { $0.action == .promote })?.member {
+      return "\(promoted) holds the leader lock, and is listed as still being promoted"
+    }
     return isPaused ? "maintenance mode is on: no standby takes over automatically" : nil
   }
 
@@ -147,7 +150,7 @@ extension Conditions {
     guard let row = log.occurrences.last(.clusterMemberListed, member: member), row.index > line.index else {
       return false
     }
-    let leads = row.statedRole == .leader && row.state == .running
+    let leads = row.statedRole == .leader && row.state == .running && row.action != .promote
     return leads || row.state == .streaming || listing?.hasCaughtUp(row) == true
   }
 

@@ -21,6 +21,8 @@ public struct Classifier: ~Copyable {
   private var barePrograms: Set<Int> = []
   /// By a container's name without its numbers.
   private var exits: [String: Int] = [:]
+  /// The header of each source's current table of members.
+  private var columns: [Int: MemberColumns] = [:]
 
   public init(catalogue: ParserCatalogue, folding: RoutineFolding = .none) {
     recognizer = Recognizer(catalogue)
@@ -323,7 +325,10 @@ public struct Classifier: ~Copyable {
       let decision = recognizer.extras.isEmpty
         ? events.take(found, line, recognizer.dispatcher) : .init(isDisturbing: true)
     else { return nil }
-    let first = recognizer.event(found, line, folded: decision.folded, record: record)
+    let first: Event? =
+      found.head < 0 && found.component >= 0 && found.isClaimed && recognizer.role(of: found.component) == .operation
+      ? event(ofTool: found, line, folded: decision.folded, record: record)
+      : recognizer.event(found, line, folded: decision.folded, record: record)
     let further = recognizer.extras.compactMap { recognizer.event($0, line, folded: nil) }
     if decision.isDisturbing, recognizer.extras.isEmpty, isUsualExit(first) {
       // Beyond the limit of its message, the one exit that matters might be dropped with them.
@@ -335,6 +340,34 @@ public struct Classifier: ~Copyable {
     if let first { events.output.events.append(first) }
     for event in further { events.output.events.append(event) }
     return first
+  }
+
+  /// Reads the rows of a table by its header; a header below a title, and a row that names no member, give no event.
+  private mutating func event(ofTool found: Recognition, _ line: LineContext, folded: FoldedRun?, record: Int?)
+    -> Event?
+  {
+    var fields: Fields?
+    switch recognizer.dispatcher.rule(of: found.slot).message.event {
+    case .clusterListed:
+      columns[line.source] = MemberColumns(header: line.text.string(limit: 8192))
+      if columns[line.source]?.namesCluster == false { return nil }
+    case .clusterMemberListed:
+      fields = self.fields(ofRow: line) ?? recognizer.fields(of: found, line.text)
+      if fields?[.member] == nil { return nil }
+    default: break
+    }
+    return recognizer.event(found, line, fields: fields, folded: folded, record: record)
+  }
+
+  private mutating func fields(ofRow line: LineContext) -> Fields? {
+    guard let row = columns[line.source]?.usualForm(of: line.text.string(limit: 8192)) else { return nil }
+    let bytes = Array(row.line.utf8)
+    var fields: Fields? = bytes.span.withLine(0, bytes.count) { text in
+      let found: Recognition = recognizer.headless(text)
+      return recognizer.hasEvent(found) ? recognizer.fields(of: found, text) : nil
+    }
+    if let scope = row.scope { fields?[.scope] = scope }
+    return fields
   }
 
   /// A job that keeps ending would turn every heartbeat into an event; a member's end also shows in other lines.

@@ -290,11 +290,17 @@ struct Recognizer: ~Copyable {
     found.level < 0 ? nil : catalogue.components[found.component].levels[Int(found.level)].level
   }
 
-  mutating func event(_ found: Recognition, _ line: LineContext, folded: FoldedRun?, record: Int? = nil) -> Event? {
+  mutating func event(
+    _ found: Recognition,
+    _ line: LineContext,
+    fields given: Fields? = nil,
+    folded: FoldedRun?,
+    record: Int? = nil
+  ) -> Event? {
     guard found.isClaimed, case let rule = dispatcher.rule(of: found.slot), let usual = rule.message.event else {
       return nil
     }
-    let (fields, text) = (fields(of: found, line.text), line.text.string(limit: 8192))
+    let (fields, text) = (given ?? fields(of: found, line.text), line.text.string(limit: 8192))
     let kind = rule.message.event(for: fields[.value]) ?? usual
     let program = SignScope.program(tables.message(found.slot).component)
     let programs = found.head < 0 && program & matcher.nodeScope != 0 ? matcher.nodeScope : program
