@@ -85,7 +85,7 @@ extension ObservedCluster {
       for listed in list.members {
         let name = naming.canonical(listed.name)
         update(name) { $0.learn(listed, from: source) }
-        if ["leader", "standby_leader"].contains(listed.role) { addLockHolder(name, from: source) }
+        if ["leader", "standby_leader", "promoted"].contains(listed.role) { addLockHolder(name, from: source) }
       }
     }
   }

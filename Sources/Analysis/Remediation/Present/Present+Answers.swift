@@ -29,6 +29,9 @@ extension Present {
     (self.scope, leader, isPaused) = (cluster.scope, cluster.leader.name, cluster.isPaused)
     isLockRead = cluster.listedBy == .dcs && Set(cluster.lockHolders).count < 2
     isStandbyCluster = cluster.members.contains { [$0.role?.value, $0.agent?.role].contains("standby_leader") }
+    siteLimit = cluster.configuration?["synchronous_cross_site"].flatMap {
+      ["local_only", "remote_only"].contains($0.lowercased()) ? $0 : nil
+    }
     (stores, unasked, arguments) = (answers.stores, answers.unasked, answers.arguments)
     members = own.map { answer in
       var member = AskedMember(canonical(answer.name), answer, in: cluster)

@@ -117,7 +117,12 @@ extension Present {
     case (.streaming, .stuck, _): fault(.replay(.stuck), "\(name) receives WAL, but does not replay it")
     case (.streaming, .behind(let bytes), _):
       fault(.replay(.behind(bytes: bytes)), "\(name) is \(bytesText(bytes)) behind")
-    case (.leader, _, .commitsWait): fault(.refusal(.commitsWait), "commits on \(name) wait for a synchronous standby")
+    case (.leader, _, .commitsWait):
+      fault(
+        .refusal(.commitsWait),
+        "commits on \(name) wait for a synchronous standby"
+          + (siteLimit.map { " that synchronous_cross_site = \($0) allows" } ?? "")
+      )
     case (.leader, _, .readOnly): fault(.refusal(.readOnly), "\(name) is set to be read-only")
     case _ where member.isAgentSilent && !isStoreOut: fault(.silentAgent, "Patroni on \(name) does not answer")
     case _ where member.isLoopRunning == false && !isStoreOut: fault(.silentAgent, "Patroni's loop on \(name) hangs")

@@ -9,6 +9,8 @@ package struct Present: Hashable, Sendable {
   package var isLockRead = false
   package var isPaused: Bool?
   package var isStandbyCluster = false
+  /// The value of `synchronous_cross_site`, if it bars the standbys of some sites from confirming commits.
+  package var siteLimit: String?
   package var members: [AskedMember] = []
   package var stores: [AskedStore] = []
   package var entrances: [AskedEntrance] = []

@@ -14,7 +14,7 @@ struct Questions {
     ServerQuestions.settingNames + [
       "ttl", "loop_wait", "retry_timeout", "maximum_lag_on_failover", "synchronous_mode", "synchronous_mode_strict",
       "synchronous_node_count", "failsafe_mode", "pause", "use_pg_rewind", "use_slots", "primary_start_timeout",
-      "master_start_timeout", "host", "port",
+      "master_start_timeout", "synchronous_cross_site", "host", "port",
     ]
 
   static let functions: String = EmbeddedFiles.survey_sh + EmbeddedFiles.ask_sh + EmbeddedFiles.run_probe_sh

@@ -37,7 +37,7 @@ struct WALInquiry {
   private static func leader(among members: [Member]) -> Member? {
     let primaries = members.filter { $0.reply?.serverFacts?.isInRecovery == false }
     let listed = members.flatMap { $0.reply?.agent(named: $0.name)?.listing?.members ?? [] }
-    let holders = listed.filter { $0.role == "leader" }.map(\.name)
+    let holders = listed.filter { ["leader", "promoted"].contains($0.role) }.map(\.name)
     return primaries.filter { listed.isEmpty || holders.contains($0.name) }.only
   }
 
