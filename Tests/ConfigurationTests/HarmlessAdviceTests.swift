@@ -30,6 +30,22 @@ import Testing
     #expect(audit.findings.first { $0.instead.contains("strict=true") }?.question?.contains("hang") == true)
   }
 
+  @Test(arguments: [
+    ("remote_only", ["a", "a", "a"], "no standby"), ("remote_only", ["a", "a", "b"], "only one standby"),
+    ("local_only", ["a", "a", "b"], "no standby"), ("local_only", ["a", "a", "a"], nil),
+    ("remote_only", ["a", "b", "c"], nil), ("prefer_remote", ["a", "a", "a"], nil),
+  ])
+  func strictModeCountsTheStandbysThatSitesAllow(mode: String, sites: [String], lack: String?) {
+    let strict = "synchronous_mode: true\n    synchronous_mode_strict: true\n    synchronous_cross_site: \(mode)"
+    var files = SoundCluster.files
+    files["haproxy.cfg"]?.append("\n  server pg3 10.0.0.3:5432 check port 8008")
+    for (number, site) in zip(1..., sites) {
+      files["pg\(number).yml"] = "site: \(site)\n" + SoundCluster.member(number).replacing("ttl: 30", with: strict)
+    }
+    let found = Audit(found: files).findings.filter { $0.rule == .syncWithoutSpare }
+    #expect(found.map { $0.problem.contains(lack ?? "") } == (lack == nil ? [] : [true]))
+  }
+
   @Test func twoSynchronousStandbysStayTwo() {
     let audit = SoundCluster.audit(["wal_keep_size: 8GB": "synchronous_standby_names: 'ANY 2 (*)'"])
     #expect(audit.findings.contains { $0.instead.contains("synchronous_node_count: 2") })

@@ -10,7 +10,7 @@ struct ConfiguredMember: Sendable {
   static let clusterOnly: [String: String] = [
     "ttl": "30", "loop_wait": "10", "retry_timeout": "10", "failsafe_mode": "false", "synchronous_mode": "false",
     "synchronous_mode_strict": "false", "synchronous_node_count": "1", "maximum_lag_on_failover": "1048576",
-    "postgresql.use_slots": "true",
+    "synchronous_cross_site": "any", "primary_race_backoff": "0", "postgresql.use_slots": "true",
   ].merging(commandLine.map { ("postgresql.parameters." + $0, $1) }) { $1 }
   private static let commandLine = [
     "max_connections": "100", "max_wal_senders": "10", "max_replication_slots": "10", "max_worker_processes": "8",
@@ -48,6 +48,18 @@ struct ConfiguredMember: Sendable {
   var mayLead: Bool? {
     if let tag = own["tags.nofailover"] { return tag.isOn.map(!) }
     return own["tags.failover_priority"].map { $0.number.map { $0 > 0 } } ?? true
+  }
+
+  /// Whether Patroni may make this member a synchronous standby of `leader`.
+  func mayConfirmCommits(of leader: ConfiguredMember) -> Bool {
+    guard own["tags.nosync"]?.isOn != true else { return false }
+    // A placeholder may hide any site.
+    guard let home = leader.own["site"]?.value, own["site"].map({ $0.value != nil }) ?? true else { return true }
+    return switch leader["synchronous_cross_site"]?.value?.lowercased() {
+    case "local_only": own["site"]?.value == home
+    case "remote_only": own["site"].map { $0.value != home } ?? false
+    default: true
+    }
   }
 
   func isAt(_ other: Address) -> Bool {

@@ -26,7 +26,8 @@ public enum SecretRule {
     auto_compaction_retention pool_mode listen_addr listen_addresses auth_type sslmode application_name cluster_name
     primary_slot_name archive_mode password_encryption timezone datestyle search_path huge_pages unix_socket_directories
     wal_level wal_compression wal_sync_method log_destination log_directory log_filename log_line_prefix log_statement
-    log_timezone log_error_verbosity shared_preload_libraries default_text_search_config sslkey
+    log_timezone log_error_verbosity shared_preload_libraries default_text_search_config sslkey site
+    primary_race_backoff
     """
   )
   private static let textBeginnings = words(

@@ -93,14 +93,30 @@ extension ClusterConfiguration {
 
   private var lackOfSpare: Finding? {
     guard areAllMembersKnown, members[0]["synchronous_mode"]?.isOn == true,
-      let strict = members[0]["synchronous_mode_strict"], strict.isOn == true,
-      members.count(where: { $0.own["tags.nosync"]?.isOn != true }) < 3
+      let strict = members[0]["synchronous_mode_strict"], strict.isOn == true
     else { return nil }
+    guard members.count(where: { $0.own["tags.nosync"]?.isOn != true }) < 3 else { return lackOfSpareInSites }
     return Finding(
       .syncWithoutSpare,
       at: strict,
       "Synchronous mode is strict, and there is no second standby that could confirm commits.",
       instead: "# add a member without the tag nosync"
+    )
+  }
+
+  private var lackOfSpareInSites: Finding? {
+    let leaders: [(member: ConfiguredMember, standbys: Int)] = members.enumerated().compactMap { place, leader in
+      let standbys: Int = members.indices.count { $0 != place && members[$0].mayConfirmCommits(of: leader) }
+      return leader.mayLead != false && standbys < 2 ? (leader, standbys) : nil
+    }
+    guard let worst = leaders.min(by: { $0.standbys < $1.standbys }), let limit = worst.member["synchronous_cross_site"]
+    else { return nil }
+    return Finding(
+      .syncWithoutSpare,
+      at: limit,
+      "Synchronous mode is strict, and synchronous_cross_site leaves \(worst.member.name ?? "a member") "
+        + "\(worst.standbys == 0 ? "no" : "only one") standby that could confirm commits.",
+      instead: "# add a member at a site that it allows, or change the setting to prefer_local or prefer_remote"
     )
   }
 
