@@ -57,6 +57,7 @@ struct ReservationFinder: ReadsObservations {
         routes.doubleAddress,
         recreation, failingDisk, crashLoop, refusedReplication ?? lockedOutRole,
         failingContact, failingClient ?? abandonedClient, undatedFailover,
+        unknownWarning,
       ].compactMap(\.self) + routes.spareLosses + doubts
     // Past trouble matters only if no incident tells it.
     return incidents.isEmpty ? listed + present + [pastStall].compacted() : present
@@ -73,6 +74,12 @@ struct ReservationFinder: ReadsObservations {
     clause.map {
       Finding(code, member: Unnamed.name(line?.member), by: line.map { [tracks.evidence($0)] } ?? [], $0)
     }
+  }
+
+  private var unknownWarning: Finding? {
+    guard let line = tracks.openUnknownWarning else { return nil }
+    let place: String = Unnamed.name(line.member).map { " on " + $0 } ?? ""
+    return finding(.openQuestion, by: line, "Patroni\(place) logs a warning that no parser knows")
   }
 
   private var namesakes: Finding? {
