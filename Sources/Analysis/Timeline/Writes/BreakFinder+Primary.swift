@@ -70,6 +70,7 @@ extension BreakFinder {
     else { return nil }
     let (window, sign) = (Window(from: change.faultAt, to: back), change.faultEvidence.first)
     var loss = serverBreak(of: change.oldPrimary, in: window, by: sign, certainAt: change.acquiredAt)
+    if let later = afterLastCommit(loss, in: change) { return later }
     // The outage lies between none and the length of the silence.
     if silence?.extent == .unknown, !change.endedStream {
       loss.basis = .presumed(.silence)
@@ -81,6 +82,19 @@ extension BreakFinder {
       loss.doubt += ProxyTime.checks
     }
     return loss
+  }
+
+  /// The rest of a break, if the successor has replayed a commit from within it: the server had outlived its agent.
+  private func afterLastCommit(_ loss: LinkBreak, in change: LeadershipChange) -> LinkBreak? {
+    guard let commit = tracks.lastCommit(of: change.oldPrimary, replacedAt: change.acquiredAt),
+      loss.basis != .shown, commit.at > loss.window.from + max(loss.doubt, Slack.step), commit.at < change.acquiredAt
+    else { return nil }
+    let since = Window(from: commit.at, to: change.acquiredAt)
+    let broken: Occurrence? = log.occurrences.first(.replicationBroken, member: change.newPrimary, in: since)
+    let window = Window(from: commit.at, to: loss.window.to)
+    var rest = LinkBreak(link: .server, window: window, basis: .presumed(.silence), by: broken ?? commit.by)
+    rest.doubt = (broken?.at ?? change.acquiredAt).seconds(since: commit.at)
+    return rest
   }
 
   /// Whether the old primary's agent logged on beside a writable server while another member took over.

@@ -109,6 +109,12 @@ extension WaitList {
     let hasLock = facts.tracks.manager.hasLock
     let race = milestones.lockFreeAt.map { Window(from: $0, to: milestones.leaderElectedAt) }
     let refusals = race.flatMap { facts.episode(.declinedElection, of: facts.change?.newPrimary, in: $0) }
+    // Only a postponed race counts down.
+    if refusals?.named(.durationSeconds).isEmpty == false {
+      return Wait(.election, after: [.lockFree], until: milestones.leaderElectedAt, "primary_race_backoff to pass") {
+        "Nobody held the leader lock, but Patroni puts off the election while WAL still arrives from the old primary."
+      }
+    }
     if refusals?.seconds ?? 0 >= PatroniDefaults.loopWait {
       return Wait(.election, after: [.lockFree], until: milestones.leaderElectedAt, "a member that may be promoted") {
         "Nobody held the leader lock, but round after round the standby that took it in the end did not qualify."
