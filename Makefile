@@ -15,7 +15,7 @@ SCRIPTS = $(shell grep -lE '^\#!.*python3' scripts/* Benchmarks/*.py) Examples/f
 PYTHON = lab Sources/Remote/Probing/Inside/Scripts Tests/Integration Tests/WAL packaging/man-pages $(SCRIPTS)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos parts heal alarms drivers bench bench-live endure stages forms services floods instructions lint format golden snapshot pictures clean
+.PHONY: help setup setup-test build build-tests check-images demo test test-slow integration check-memory fuzz install dist check-reports check-mcp lab lab-test e2e chaos parts heal alarms drivers drift bench bench-live endure stages forms services floods instructions lint format golden snapshot pictures clean
 
 help:
 	@sed -n -e 's/^## \(.*\)/\n\1/p' -e 's/^\([a-z0-9-]*\):[^#]*## */  \1\t/p' $(MAKEFILE_LIST) | expand -t 17 | tail -n +2
@@ -111,6 +111,9 @@ dist: build build-tests ## write a tarball, a .deb and an .rpm into dist/, and t
 
 check-images: dist ## build every Dockerfile from a fresh clone, and run the images
 	scripts/check-images dist
+
+drift: build     ## list where a version of Patroni and the parser files differ, in its source and in the lab (root; PATRONI=5.0.0)
+	scripts/drift $(or $(PATRONI),$(error name the version: make drift PATRONI=5.0.0))
 
 ## Check it further
 
