@@ -2,13 +2,13 @@
 component: patroni
 name: Patroni
 role: agent
-versions: "1.6 to 4.1"
+versions: "1.6 to 5.0"
 
 messages:
   # --- Consul ---------------------------------------------------------------------------------------------------
   - id: consul_session_gone
     meaning: This member's Consul session has expired. If it held the leader lock, it has lost that too.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/consul.py
     pattern: 'Our session disappeared from Consul[.,] (?:Will try to get a new one|Deadline exceeded|can not "touch_member")'
     event: dcs.lease_lost
@@ -28,7 +28,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 WARNING: Recreating the leader key due to session mismatch', fields: {store: consul, reason: session}}
   - id: consul_refresh_session
     meaning: Patroni could not renew its Consul session; a traceback follows.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/consul.py
     pattern: 'refresh_session$'
     event: dcs.unreachable
@@ -37,7 +37,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 ERROR: refresh_session', fields: {store: consul}}
   - id: store_waiting
     meaning: Patroni is starting and waits for the DCS, which is unreachable or has no quorum yet.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/consul.py, patroni/dcs/raft.py
     pattern: 'waiting on (?<store>consul|raft|zookeeper|exhibitor)$'
     event: dcs.unreachable
@@ -48,21 +48,21 @@ messages:
       - '2025-08-10 21:57:31,402 INFO: waiting on etcd'
   - id: consul_ttl
     meaning: Patroni changed its session TTL to the minimum that Consul allows.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/consul.py
     pattern: 'Changing Session TTL from \S+ to \S+'
     examples:
       - {line: '2025-08-10 21:57:31,402 WARNING: Changing Session TTL from 15.0 to 10.0'}
   - id: consul_register
     meaning: Patroni is registering this member in Consul's service catalogue, which DNS routing uses.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/consul.py
     pattern: 'Register service \S+, params '
     examples:
       - {line: '2025-08-10 21:57:31,402 INFO: Register service postgres-cluster, params {''service_id'': ''postgres-cluster/pg2'', ''address'': ''192.168.100.7'', ''port'': 5432, ''tags'': [''replica'']}'}
   - id: consul_deregister
     meaning: Patroni is removing this member from Consul's service catalogue.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/consul.py
     pattern: 'Deregister service \S+'
     examples:
@@ -71,7 +71,7 @@ messages:
   # --- any store: errors whose traceback names the store ---------------------------------------------------------
   - id: store_get_cluster
     meaning: Patroni could not read the cluster state from the DCS; the last line of the traceback says why.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/consul.py, patroni/dcs/zookeeper.py, patroni/dcs/kubernetes.py
     pattern: 'get_cluster$'
     event: dcs.unreachable
@@ -79,7 +79,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 ERROR: get_cluster', fields: {}}
   - id: raft_tick
     meaning: Patroni's built-in Raft failed; a traceback follows.
-    versions: "2.0-4.1"
+    versions: ">=2.0.0"
     origin: patroni/raft_controller.py
     pattern: 'doTick$'
     event: dcs.unreachable
@@ -89,7 +89,7 @@ messages:
 
   - id: kubernetes_error
     meaning: A request from Patroni to the Kubernetes API failed with this error.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/kubernetes.py
     headless: true
     pattern: 'patroni\.dcs\.kubernetes\.KubernetesError: (?<error>.{1,300})$'
@@ -99,7 +99,7 @@ messages:
       - {line: 'patroni.dcs.kubernetes.KubernetesError: Kubernetes API is not responding properly', fields: {store: kubernetes, error: Kubernetes API is not responding properly}}
   - id: zookeeper_error
     meaning: A request from Patroni to ZooKeeper failed with this error.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/zookeeper.py
     headless: true
     pattern: 'patroni\.dcs\.zookeeper\.ZooKeeperError: (?<error>.{1,300})$'
@@ -109,7 +109,7 @@ messages:
       - {line: 'patroni.dcs.zookeeper.ZooKeeperError: ZooKeeper in not responding properly', fields: {store: zookeeper, error: ZooKeeper in not responding properly}}
   - id: consul_error
     meaning: A request from Patroni to Consul failed with this error.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: python-consul
     headless: true
     pattern: '(?:consul\.base|consul\.exceptions|consul|patroni\.dcs\.consul)\.Consul\w*(?:Exception|Error): (?<error>.{1,300})$'
@@ -119,7 +119,7 @@ messages:
       - {line: 'consul.base.ConsulException: 500 rpc error: No cluster leader', fields: {store: consul, error: '500 rpc error: No cluster leader'}}
   - id: consul_denied
     meaning: Consul does not know Patroni's token, or the token may not use keys or sessions.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: python-consul
     headless: true
     # A token that only cannot register the service still holds the leader lock.
@@ -162,14 +162,14 @@ messages:
       - {line: '2025-08-10 21:57:31,402 WARNING: Recreating the member ZNode due to ownership mismatch', fields: {store: zookeeper, reason: session}}
   - id: zookeeper_lost_race
     meaning: Patroni could not create a znode in ZooKeeper because it already exists; usually another member was faster.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/zookeeper.py
     pattern: 'Failed to create /[^\s:]+: NodeExistsError'
     examples:
       - {line: '2025-08-10 21:57:31,402 ERROR: Failed to create /service/postgres-cluster/leader: NodeExistsError()'}
   - id: zookeeper_create_failed
     meaning: Patroni could not create a znode in ZooKeeper.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/zookeeper.py
     pattern: 'Failed to create (?<path>/[^\s:]+): (?<error>.{1,500})$'
     event: dcs.unreachable
@@ -180,7 +180,7 @@ messages:
       - '2025-08-10 21:57:31,402 ERROR: Failed to create physical replication slot ''pg2'''
   - id: zookeeper_update_failed
     meaning: Patroni could not update a znode in ZooKeeper; a traceback follows.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/zookeeper.py
     pattern: 'Failed to update (?<path>/\S+)$'
     event: dcs.unreachable
@@ -248,7 +248,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 INFO: Zookeeper session closed, state: CLOSED'}
   - id: exhibitor_changed
     meaning: Exhibitor gave Patroni a new list of ZooKeeper servers.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/exhibitor.py
     pattern: 'ZooKeeper connection string has changed: '
     examples:
@@ -258,7 +258,7 @@ messages:
   # `Request to server … failed` is worded as for etcd and stands in patroni.yaml.
   - id: kubernetes_denied
     meaning: The Kubernetes API denied a request from Patroni, usually because of missing permissions; a traceback follows.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/kubernetes.py
     pattern: '(?<error>Permission denied)$'
     event: dcs.unreachable
@@ -267,7 +267,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 ERROR: Permission denied', fields: {store: kubernetes, error: Permission denied}}
   - id: kubernetes_unexpected
     meaning: The Kubernetes API answered with an error; a traceback follows.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/kubernetes.py
     pattern: 'Unexpected error from Kubernetes API'
     event: dcs.unreachable
@@ -303,7 +303,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 INFO: Selected new K8s API server endpoint https://192.168.100.31:6443', fields: {store: kubernetes, address: 'https://192.168.100.31:6443'}}
   - id: kubernetes_retrying
     meaning: Patroni is retrying a request to the DCS on another endpoint.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/kubernetes.py
     pattern: 'Retrying on \S+'
     examples:
@@ -324,7 +324,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 WARNING: Kubernetes RBAC doesn''t allow GET access to the ''kubernetes'' endpoint in the ''default'' namespace. Disabling ''bypass_api_service''.'}
   - id: kubernetes_cache_refused
     meaning: The Kubernetes API refuses to list or watch the cluster's objects, so Patroni cannot see the cluster's state.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/kubernetes.py
     pattern: 'ObjectCache\.run (?<error>ApiException\(.*)'
     event: dcs.unreachable
@@ -333,7 +333,7 @@ messages:
       - {line: '2025-08-10 21:57:31,402 ERROR: ObjectCache.run ApiException()', fields: {store: kubernetes, error: ApiException()}}
   - id: kubernetes_cache
     meaning: Patroni's watch on Kubernetes objects failed and is being restarted.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/kubernetes.py
     pattern: 'ObjectCache\.run '
     examples:

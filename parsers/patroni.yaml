@@ -1,4 +1,4 @@
-# Patroni 1.6 to 4.1: the agent beside each server.
+# Patroni 1.6 to 5.0: the agent beside each server.
 #
 # Every loop_wait a member prints one result line (a heartbeat if there is nothing to do); the lines before it explain
 # it. Wording changed in 2.1 (names in heartbeats), 3.0 (master became primary) and 3.2 (switchover is told from manual
@@ -7,7 +7,7 @@
 component: patroni
 name: Patroni
 role: agent
-versions: "1.6 to 4.1"
+versions: "1.6 to 5.0"
 programs: [patroni, python, python2, python3]
 levels:
   {DEBUG: debug, INFO: info, WARNING: warning, ERROR: error, CRITICAL: fatal,
@@ -957,7 +957,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: backoff: skip leader race after pre_promote script failure and releasing the lock voluntarily', fields: {reason: pre_promote}}
   - id: wal_moved_wait
     meaning: Nobody has the leader lock, but new data still arrives, so this member waits before it takes over.
-    versions: "main after 4.1.4"
+    versions: ">=5.0.0"
     origin: patroni/ha.py
     pattern: 'My \((?<name>[^)]+)\) wal position moved since last heart beat loop, (?<duration_s>\d+(?:\.\d+)?) seconds until leader race$'
     event: candidate.refused
@@ -1425,15 +1425,6 @@ messages:
     set: {action: clone}
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: bootstrap (without leader) in progress', fields: {action: clone}}
-  - id: task_clone_remote
-    meaning: This member of a standby cluster is still copying the remote primary's data.
-    versions: "all (>=1.6)"
-    origin: patroni/ha.py
-    pattern: '(?:PAUSE: )?clone from remote (?:member|master) \S+ in progress$'
-    event: agent.task_running
-    set: {action: clone}
-    examples:
-      - {line: '2025-08-10 21:57:43,740 INFO: clone from remote member remote_member:pg9 in progress', fields: {action: clone}}
   - id: task_bootstrap
     meaning: A new cluster is still being initialised.
     versions: "all (>=1.6)"
@@ -1628,15 +1619,6 @@ messages:
     set: {role: standby_leader, reason: start}
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: starting as a standby leader because i had the session lock', fields: {role: standby_leader, reason: start}}
-  - id: starting_after_demotion
-    meaning: Patroni is starting the demoted primary as a replica.
-    versions: "all (>=1.6)"
-    origin: patroni/ha.py
-    pattern: '(?:PAUSE: )?starting after demotion$'
-    event: server.start_requested
-    set: {role: replica, reason: demotion}
-    examples:
-      - {line: '2025-08-10 21:57:43,740 INFO: starting after demotion', fields: {role: replica, reason: demotion}}
   - id: postmaster_pid
     meaning: Patroni launched PostgreSQL's main process (the postmaster).
     versions: "all (>=1.6)"
@@ -1829,7 +1811,7 @@ messages:
   - id: control_in_production
     meaning: pg_controldata shows that PostgreSQL last ran as a primary and was not shut down cleanly.
     versions: "all (>=1.6)"
-    origin: patroni/ha.py
+    origin: pg_controldata, through patroni/ha.py
     headless: true
     pattern: '  Database cluster state: +in production\s*$'
     event: server.was_interrupted
@@ -1839,7 +1821,7 @@ messages:
   - id: control_in_recovery
     meaning: pg_controldata shows that PostgreSQL was last in recovery and was not shut down cleanly.
     versions: "all (>=1.6)"
-    origin: patroni/ha.py
+    origin: pg_controldata, through patroni/ha.py
     headless: true
     pattern: '  Database cluster state: +in (?:archive|crash) recovery\s*$'
     event: server.was_interrupted
@@ -1850,7 +1832,7 @@ messages:
   - id: control_shut_down
     meaning: pg_controldata shows that PostgreSQL was shut down cleanly.
     versions: "all (>=1.6)"
-    origin: patroni/ha.py
+    origin: pg_controldata, through patroni/ha.py
     headless: true
     pattern: '  Database cluster state: +shut down\s*$'
     event: server.was_shut_down
@@ -1862,7 +1844,7 @@ messages:
   - id: control_shut_down_in_recovery
     meaning: pg_controldata shows that PostgreSQL was shut down cleanly as a replica.
     versions: "all (>=1.6)"
-    origin: patroni/ha.py
+    origin: pg_controldata, through patroni/ha.py
     headless: true
     pattern: '  Database cluster state: +shut down in recovery\s*$'
     event: server.was_shut_down
@@ -2016,7 +1998,7 @@ messages:
   - id: history_line
     meaning: This entry of the leader's timeline history gives a timeline, the WAL position where it ended, and the reason.
     versions: "all (>=1.6)"
-    origin: patroni/postgresql/rewind.py
+    origin: a timeline history, through patroni/postgresql/rewind.py
     headless: true
     pattern: '(?<text>\d+\s+[0-9A-F]+/[0-9A-F]+\s+no recovery target specified)\s*$'
     contains: 'no recovery target specified'
@@ -2382,15 +2364,6 @@ messages:
     set: {reason: without_leader}
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: trying to bootstrap (without leader)', fields: {reason: without_leader}}
-  - id: trying_clone_remote
-    meaning: A standby cluster's first member begins to copy the remote primary.
-    versions: "all (>=1.6)"
-    origin: patroni/ha.py
-    pattern: '(?:PAUSE: )?trying to clone from remote (?:member|master) (?<member>\S+)$'
-    event: clone.started
-    set: {reason: standby_cluster}
-    examples:
-      - {line: '2025-08-10 21:57:43,740 INFO: trying to clone from remote member remote_member:pg9', fields: {member: "remote_member:pg9", reason: standby_cluster}}
   - id: replica_created_basebackup
     meaning: pg_basebackup succeeded.
     versions: "all (>=1.6)"
@@ -2644,7 +2617,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: Removing synchronous privilege from [''pg2'']', fields: {members: "pg2", reason: removed}}
   - id: sync_no_standbys
     meaning: 'Strict synchronous mode is on and no standby is available: every commit waits until one comes back.'
-    versions: "<=4.1.4"
+    versions: "<=4.1"
     origin: patroni/ha.py
     pattern: 'No standbys available!'
     event: replication.sync_missing
@@ -2652,7 +2625,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 WARNING: No standbys available!'}
   - id: sync_no_active_main
     meaning: 'Strict synchronous mode is on and no standby is connected: every commit waits until one comes back.'
-    versions: "main after 4.1.4"
+    versions: ">=5.0.0"
     origin: patroni/ha.py
     pattern: 'No active replication connections from Patroni members and synchronous_mode_strict is requested\.'
     event: replication.sync_missing
@@ -2660,7 +2633,7 @@ messages:
       - line: '2025-08-10 21:57:43,740 WARNING: No active replication connections from Patroni members and synchronous_mode_strict is requested. pg_rewind: servers diverged at WAL location 0/4015EB0 on timeline 2Commits will be delayed.'
   - id: sync_factor_low
     meaning: 'There are too few synchronous standbys: every commit waits until more come back.'
-    versions: "4.0.0-4.1.4"
+    versions: "4.0-4.1"
     origin: patroni/ha.py
     pattern: 'Replication factor (?<total>\d+) requested, but (?<count>\d+) synchronous standbys available\. Commits will be delayed\.'
     event: replication.sync_missing
@@ -2678,7 +2651,7 @@ messages:
       - {line: '2025-08-10 21:57:43,740 INFO: Setting leader to pg1, quorum to 1 of (pg2, pg3)', fields: {leader: "pg1", count: "1", reason: quorum}}
   - id: sync_replication_set
     meaning: Patroni is changing synchronous_standby_names in quorum mode.
-    versions: "4.0.0-4.1.4"
+    versions: "4.0-4.1"
     origin: patroni/ha.py
     pattern: 'Setting synchronous replication to (?<count>\d+) of (?<total>\d+) \('
     event: replication.sync_changed
@@ -3143,7 +3116,7 @@ messages:
   - id: traceback_record
     meaning: Patroni logged a traceback, usually for a failed REST API request.
     versions: "all (>=1.6)"
-    origin: patroni/api.py
+    origin: Python, through patroni/api.py
     pattern: 'Traceback \(most recent call last\):'
     examples:
       - {line: '2026-11-23 01:43:04,824 WARNING: Traceback (most recent call last):', real: true}
@@ -3318,7 +3291,7 @@ messages:
   - id: config_syntax
     meaning: Patroni is exiting because its configuration file is not valid YAML.
     versions: "all (>=1.6)"
-    origin: patroni/config.py
+    origin: PyYAML, through patroni/config.py
     pattern: 'yaml\.(?:parser|scanner|reader|composer|constructor)\.\w+Error: (?<error>.+)'
     event: agent.start_failed
     set: {reason: configuration}
@@ -3451,7 +3424,7 @@ messages:
       - {line: '2026-11-23 01:49:41,705 INFO: Reconnection allowed, looking for another server.', real: true}
   - id: consul_ttl_refused
     meaning: Consul rejects Patroni's session TTL (half of ttl) as too short, so no member can become leader.
-    versions: "1.6-4.1"
+    versions: "all (>=1.6)"
     origin: patroni/dcs/consul.py
     pattern: 'Retry got exception: (?<error>[^\n]{0,100}Invalid Session TTL [^\n]{1,100})'
     event: fault.configuration
