@@ -180,7 +180,7 @@ troubles:
       2025-08-10 21:57:43,740 INFO: establishing a new patroni heartbeat connection to postgres
       psycopg2.OperationalError: FATAL:  password authentication failed for user "admin"
   - id: restart_loop
-    signs: ['changing primary_conninfo and restarting in progress', 'postmaster pid=']
+    signs: ['changing primary_conninfo and restarting in progress | changing replication-related parameters and restarting in progress', 'postmaster pid=']
     quote: 2
     times: 3
     says: 'Patroni itself restarts {member} again and again to change primary_conninfo; PostgreSQL does not crash.'

@@ -86,6 +86,13 @@ messages:
     set: {store: raft}
     examples:
       - {line: '2025-08-10 21:57:31,402 ERROR: doTick', fields: {store: raft}}
+  - id: raft_timeouts
+    meaning: Patroni's built-in Raft runs with the timeouts of patroni.yml.
+    versions: ">=5.0.0"
+    origin: patroni/dcs/raft.py
+    pattern: 'Applying custom pysyncobj timeouts: '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: Applying custom pysyncobj timeouts: raftMinTimeout=2.0'}
 
   - id: kubernetes_error
     meaning: A request from Patroni to the Kubernetes API failed with this error.

@@ -106,6 +106,10 @@ troubles:
     messages: [wal_ahead, priority_lower]
     rank: symptom
     advice: See with `patronictl list` that the named member took over; then nothing is needed. If nobody leads, Patroni's log on that member says why it holds back.
+  - id: site_preferred
+    messages: [site_preferred, site_left_to_others]
+    rank: symptom
+    advice: See with `patronictl list` that a member of another site took over; then nothing is needed. If nobody leads, Patroni's logs in that site say why its members hold back.
   - id: primary_still_alive
     messages: [primary_still_alive]
     rank: symptom
@@ -118,7 +122,7 @@ troubles:
   - id: wal_still_arrives
     messages: [wal_moved_wait]
     rank: symptom
-    advice: Check whether the old primary still runs but has lost the DCS; its Patroni log shows that. Restore its access, or the race begins when the time in this line is up.
+    advice: Check whether the old primary still runs but has lost the DCS; its Patroni log shows that. Restore its access, or the race begins when WAL stops arriving or primary_race_backoff is up.
   - id: peer_name_unknown
     messages: [request_failed_dns]
     rank: symptom
@@ -174,6 +178,10 @@ troubles:
     messages: [waiting_become_primary]
     rank: symptom
     advice: 'Follow PostgreSQL''s log on {member}: a promotion ends only when all WAL is replayed, and a hanging restore_command holds it up. The cluster is paused; run `patronictl resume` when the work is done.'
+  - id: promotion_unfinished
+    messages: [leader_in_recovery, acquired_lock_in_recovery]
+    rank: symptom
+    advice: 'Follow PostgreSQL''s log on {member}: a promotion ends only when all WAL is replayed. A hanging restore_command holds it up, and so does a WAL receiver that still waits for the old primary.'
   - id: promotion_postponed
     messages: [sync_postpone_promotion]
     rank: symptom
@@ -333,7 +341,7 @@ troubles:
     breaks: agent
     advice: 'Check at once with `pg_isready` whether PostgreSQL still takes connections on {member}, and keep clients away: another member may lead when the lock expires. Start Patroni again to get it under control; an armed watchdog resets the host.'
   - id: postmaster_unreadable
-    signs: ['^Failed to get executable file for PID | ^Failed to get CWD for PID | ^Failed to normalize " | ^Could not determine if process … from postmaster.pid']
+    messages: [postmaster_unverified]
     rank: symptom
     says: Patroni cannot inspect the process that postmaster.pid names, and may take a stranger for PostgreSQL.
     advice: Check with `ps -fp PID` that it is this member's postmaster. Run Patroni as the same user, with access to /proc/PID.
@@ -620,7 +628,7 @@ troubles:
     advice: Check host, port and create_replica_methods under standby_cluster, and that the source admits this cluster's replication user and password in its pg_hba.conf. The tool's own error is in Patroni's journal just before.
     example: '2025-08-10 21:57:43,740 ERROR: failed to bootstrap clone from remote member postgresql://10.0.0.5:5432'
   - id: copy_failed
-    messages: [failed_bootstrap_from_leader, failed_bootstrap_from, early_bootstrap_from_leader_failed, basebackup_error, basebackup_retry]
+    messages: [failed_bootstrap_from_leader, failed_bootstrap_from, early_bootstrap_from_leader_failed, basebackup_error, basebackup_retry, basebackup_output_error]
     rank: symptom
     breaks: replication
     advice: Find the error of pg_basebackup or the restore tool in Patroni's journal or stderr. Usual reasons are the source's pg_hba.conf, the replication password, its postgresql.connect_address, or no space here. Patroni tries again.
@@ -710,9 +718,21 @@ troubles:
 
   # Synchronous replication
   - id: no_sync_standby
-    messages: [sync_no_standbys, sync_no_active_main, sync_factor_low]
+    messages: [sync_no_standbys, sync_none_connected, sync_placeholder, sync_factor_low]
     rank: symptom
     advice: Get a replica without the nosync tag streaming again (`patronictl list`; its PostgreSQL log says why it does not). If none can, see `failscope explain disable_strict_mode`.
+  - id: no_sync_standby_in_site
+    messages: [sync_none_in_site, sync_wrong_site]
+    rank: symptom
+    advice: Get a replica streaming in a site that synchronous_cross_site allows (`patronictl list`). If none can, set it to prefer_local or prefer_remote with `patronictl edit-config`; commits may then be confirmed in any site.
+  - id: sync_site_mode_invalid
+    messages: [sync_site_mode_invalid]
+    severity: warning
+    advice: Set synchronous_cross_site to any, balanced, local_only, remote_only, prefer_local or prefer_remote with `patronictl edit-config`.
+  - id: sync_not_verified
+    messages: [sync_not_verified]
+    rank: symptom
+    advice: 'Leave it if it comes once: Patroni tries again. If it repeats, look in PostgreSQL''s log on {member} for slow checkpoints or a refused login of Patroni''s superuser, and see with `patronictl list` whether there is a Sync Standby.'
   - id: sync_key_not_written
     messages: [sync_key_other, sync_update_failed]
     rank: symptom
@@ -952,7 +972,7 @@ troubles:
     advice: Compare its name and value with pg_settings, and correct or remove it under postgresql.parameters, in `patronictl edit-config` or patroni.yml.
     example: '2025-08-10 21:57:43,740 WARNING: Removing invalid parameter `foo` from postgresql.parameters'
   - id: parameter_not_per_role
-    signs: ['^Role-based config attempted to override protected parameter']
+    messages: [role_parameter_ignored]
     says: Patroni ignores a per-role value for a parameter that must not change with the role.
     advice: Remove it from parameters_primary, parameters_replica or parameters_standby_leader, and set it for all members under postgresql.parameters with `patronictl edit-config`.
     example: '2025-08-10 21:57:43,740 WARNING: Role-based config attempted to override protected parameter ''max_connections'', ignoring'
@@ -1463,6 +1483,10 @@ troubles:
     messages: [etcd_lower_term]
     rank: symptom
     advice: Find the member with the lower raft term in `etcdctl endpoint status --endpoints=ALL_URLS`, and mend its connection to its peers. If all are lower because etcd was restored, Patroni keeps the old term until its own restart, which is safest while paused.
+  - id: etcd_tls_strict
+    messages: [etcd_tls_strict]
+    severity: info
+    advice: Set cacert in the etcd or etcd3 section of patroni.yml, or issue etcd's certificate anew with its hosts in subjectAltName.
   - id: etcd_watch_cancelled
     messages: [etcd_watch]
     signs: ['Watch request canceled']
@@ -1777,6 +1801,10 @@ troubles:
     messages: [coordinator_failed]
     rank: symptom
     advice: Check that citus.database has the citus extension, and that the coordinator's superuser can log in to every worker (pg_hba.conf, password, TLS). PostgreSQL's log on the coordinator has the failed statement; Patroni tries again.
+  - id: citus_database_failed
+    messages: [citus_database_failed]
+    rank: symptom
+    advice: Install the citus extension on {member}, and check that Patroni's superuser can log in and create the database. PostgreSQL's log there has the failed statement.
   - id: citus_handler
     signs: ['^Failed to initialize … Handler object']
     breaks: agent
@@ -1870,7 +1898,7 @@ troubles:
 
   # Routine
   - id: routine
-    messages: [started_as_secondary, manual_to, manual_already_leader, failover_is_switchover, zookeeper_lost_race, watchdog_absent, rewind_output_diverged, api_exception, traceback_record, etcd_auth]
+    messages: [started_as_secondary, manual_to, manual_already_leader, failover_is_switchover, zookeeper_lost_race, watchdog_absent, rewind_output_diverged, api_exception, traceback_record, etcd_auth, etcd_tls_relaxed]
     rank: harmless
 
   # Exceptions and libraries' lines that no rule above explains

@@ -452,6 +452,17 @@ messages:
     set: {role: leader, reason: already_primary}
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: acquired session lock as a leader', fields: {role: leader, reason: already_primary}}
+  - id: acquired_lock_in_recovery
+    meaning: 'This member acquired the free leader lock while its earlier promotion has not ended: PostgreSQL still refuses writes.'
+    versions: ">=5.0.0"
+    origin: patroni/ha.py
+    pattern: '(?:PAUSE: )?acquired session lock as a leader, in recovery \(promotion has not completed\)$'
+    event: leader.acquired
+    set: {role: leader, reason: lock}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: acquired session lock as a leader, in recovery (promotion has not completed)', fields: {role: leader, reason: lock}}
+    near_misses:
+      - '2025-08-10 21:57:43,740 INFO: acquired session lock as a leader'
   - id: promoted_standby_leader_acquired
     meaning: This member acquired the leader lock and now leads the standby cluster.
     versions: "all (>=1.6)"
@@ -470,6 +481,17 @@ messages:
     set: {role: standby_leader, reason: held}
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: promoted self to a standby leader because i had the session lock', fields: {role: standby_leader, reason: held}}
+  - id: leader_in_recovery
+    meaning: 'This member holds the leader lock, but its promotion has not ended: PostgreSQL is still in recovery and refuses writes.'
+    versions: ">=5.0.0"
+    origin: patroni/ha.py
+    # No heartbeat, which would vouch for writes; and not the task `promote`, whose end says nothing of the server.
+    pattern: '(?:PAUSE: )?no action\. I am \((?<name>[^)]+)\), the leader with the lock, in recovery \((?<action>promotion) has not completed\)$'
+    event: leader.renewed
+    examples:
+      - {line: '2027-01-09 13:48:58,375 INFO: no action. I am (pg2), the leader with the lock, in recovery (promotion has not completed)', fields: {name: 'pg2', action: promotion}}
+    near_misses:
+      - '2025-08-10 21:57:43,740 INFO: no action. I am (pg2), the leader with the lock'
   - id: updated_lock_during_demotion
     meaning: Patroni renewed the leader lock, but this primary is already stepping down because the DCS had been unreachable.
     versions: "2.1.6-3.3.6, 4.0.0-4.0.5"
@@ -956,14 +978,43 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: backoff: skip leader race after pre_promote script failure and releasing the lock voluntarily', fields: {reason: pre_promote}}
   - id: wal_moved_wait
-    meaning: Nobody has the leader lock, but new data still arrives, so this member waits before it takes over.
+    meaning: 'Nobody has the leader lock, but primary_race_backoff makes this member wait before it takes over: for one cycle in any case, and then while WAL still arrives.'
     versions: ">=5.0.0"
     origin: patroni/ha.py
-    pattern: 'My \((?<name>[^)]+)\) wal position moved since last heart beat loop, (?<duration_s>\d+(?:\.\d+)?) seconds until leader race$'
+    # The time is negative if primary_race_backoff is less than loop_wait.
+    pattern: 'My \((?<name>[^)]+)\) wal position moved since last heart beat loop, (?:-\d+|(?<duration_s>\d+)) seconds until leader race$'
     event: candidate.refused
-    set: {reason: waiting}
+    set: {reason: waiting, setting: primary_race_backoff}
     examples:
-      - {line: '2025-08-10 21:57:43,740 INFO: My (pg1) wal position moved since last heart beat loop, 7 seconds until leader race', fields: {name: "pg1", duration_s: "7", reason: waiting}}
+      - {line: '2025-08-10 21:57:43,740 INFO: My (pg1) wal position moved since last heart beat loop, 7 seconds until leader race', fields: {name: 'pg1', duration_s: '7', reason: waiting, setting: primary_race_backoff}}
+      - {line: '2025-08-10 21:57:43,740 INFO: My (pg1) wal position moved since last heart beat loop, -2 seconds until leader race', fields: {name: 'pg1', reason: waiting, setting: primary_race_backoff}}
+  - id: site_preferred
+    meaning: 'This member leaves the leader lock to one with as much WAL in a preferred site: the one requested, or else that of the last leader.'
+    versions: ">=5.0.0"
+    origin: patroni/ha.py
+    pattern: '(?:Local [a-z ]{8,15} in the current|(?:Switchover|Manual failover|Failover) to the requested) site (?<value>.{1,200}?) is possible, while my site is '
+    contains: ' is possible, while my site is '
+    event: candidate.refused
+    set: {reason: not_healthiest, setting: site}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: Local failover in the current site east is possible, while my site is west', fields: {value: east, reason: not_healthiest, setting: site}}
+      - {line: '2025-08-10 21:57:43,740 INFO: Switchover to the requested site west is possible, while my site is None', fields: {value: west, reason: not_healthiest, setting: site}}
+  - id: site_left_to_others
+    meaning: No member of the requested site can take over. This member is in the site that is to be left, so it leaves the leader lock to one in a third site.
+    versions: ">=5.0.0"
+    origin: patroni/ha.py
+    pattern: '(?:switchover|manual failover|failover) to the requested site (?<value>.{1,200}?) is not possible, I am in the last leader''s site '
+    event: candidate.refused
+    set: {reason: not_healthiest, setting: site}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: switchover to the requested site west is not possible, I am in the last leader''s site east, prefer failover to a remote site', fields: {value: west, reason: not_healthiest, setting: site}}
+  - id: site_without_candidate
+    meaning: No member in the last leader's site can take over, so this member in another site competes for the leader lock.
+    versions: ">=5.0.0"
+    origin: patroni/ha.py
+    pattern: 'No members in the current site\. Performing cross-site '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: No members in the current site. Performing cross-site failover'}
   - id: started_as_secondary
     meaning: PostgreSQL has just started as a replica, so this member skips this leader race (with Patroni's built-in Raft).
     versions: ">=2.1.0"
@@ -1253,12 +1304,14 @@ messages:
     meaning: Patroni received a request for a switchover or manual failover.
     versions: "all (>=1.6)"
     origin: patroni/api.py
-    pattern: 'received (?<action>switchover|failover) request with leader=(?:None(?= )|(?<leader>\S+)) candidate=(?:None(?= )|(?<candidate>\S+)) scheduled_at=(?:None$|(?<scheduled_at>.+)$)'
+    pattern: 'received (?<action>switchover|failover) request with leader=(?:None(?= )|(?<leader>\S+)) candidate=(?:None(?= )|(?<candidate>\S+)) (?:site=(?:None|(?<value>.{1,200}?)) )?scheduled_at=(?:None$|(?<scheduled_at>.+)$)'
     event: operator.requested
     examples:
       - {line: '2026-11-23 01:37:35,195 INFO: received switchover request with leader=pg2 candidate=pg1 scheduled_at=None', fields: {action: switchover, leader: "pg2", candidate: "pg1"}, real: true}
       - line: '2025-08-10 21:57:43,740 INFO: received failover request with leader=None candidate=pg1 scheduled_at=2025-08-10T22:15:00+00:00'
         fields: {action: failover, candidate: "pg1", scheduled_at: "2025-08-10T22:15:00+00:00"}
+      - {line: '2025-08-10 21:57:43,740 INFO: received switchover request with leader=pg1 candidate=pg2 site=None scheduled_at=None', fields: {action: switchover, leader: 'pg1', candidate: 'pg2'}}
+      - {line: '2025-08-10 21:57:43,740 INFO: received switchover request with leader=pg1 candidate=None site=west scheduled_at=None', fields: {action: switchover, leader: 'pg1', value: west}}
   - id: failover_is_switchover
     meaning: A failover request that names the leader is carried out as a switchover.
     versions: ">=3.2.0"
@@ -1474,11 +1527,12 @@ messages:
     meaning: Patroni is restarting PostgreSQL so that it follows another leader; before PostgreSQL 13 this needs a restart.
     versions: "all (>=1.6)"
     origin: patroni/ha.py
-    pattern: '(?:PAUSE: )?changing primary_conninfo and restarting in progress$'
+    pattern: '(?:PAUSE: )?changing (?:primary_conninfo|replication-related parameters) and restarting in progress$'
     event: agent.task_running
     set: {action: restart, reason: follow}
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: changing primary_conninfo and restarting in progress', fields: {action: restart, reason: follow}}
+      - {line: '2025-08-10 21:57:43,740 INFO: changing replication-related parameters and restarting in progress', fields: {action: restart, reason: follow}}
   - id: exception_in_bootstrap
     meaning: Patroni could not initialise the new cluster because of an unhandled exception; a traceback follows.
     versions: "all (>=1.6)"
@@ -1878,6 +1932,21 @@ messages:
     pattern: '(?:Patroni \(pid=|Process \S+ is not postmaster, |Telling pg_ctl that it is safe to ignore postmaster\.pid|Garbage start time value in pid file|Failed to get a list of postmaster children)'
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Telling pg_ctl that it is safe to ignore postmaster.pid for process 41'}
+  - id: postmaster_other_process
+    meaning: The process that postmaster.pid names is not this PostgreSQL, so Patroni takes the server for stopped.
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/postmaster.py
+    pattern: 'Process \d+ from postmaster\.pid with executable file '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: Process 41 from postmaster.pid with executable file "/usr/bin/sleep" does not look like postgres'}
+  - id: postmaster_unverified
+    meaning: The start time in postmaster.pid does not fit the process that it names, and Patroni could not check in another way whether that is this PostgreSQL.
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/postmaster.py
+    pattern: '(?:Could not determine if process \d+ from postmaster\.pid |Failed to get (?:executable file|CWD) for PID=|Failed to normalize ")'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Failed to get CWD for PID=41: AccessDenied(pid=41)'}
+      - {line: '2025-08-10 21:57:43,740 WARNING: Could not determine if process 41 from postmaster.pid with executable file "/usr/bin/postgres" and CWD="None" is correct postgres instance. Assuming it is'}
   - id: child_processes
     meaning: Patroni is stopping, or waiting for, a script or process that it started.
     versions: "all (>=1.6)"
@@ -2068,29 +2137,32 @@ messages:
     meaning: pg_rewind found the WAL position where the two servers diverged.
     versions: ">=2.0.0"
     origin: patroni/postgresql/rewind.py
-    pattern: ' ?std(?:out|err)=pg_rewind: (?:The )?servers diverged at WAL (?:location|position) (?<lsn>[0-9A-F]+/[0-9A-F]+) on timeline (?<timeline>\d+)'
+    pattern: '(?: ?std(?:out|err)=|pg_rewind: )pg_rewind: (?:The )?servers diverged at WAL (?:location|position) (?<lsn>[0-9A-F]+/[0-9A-F]+) on timeline (?<timeline>\d+)'
     event: rewind.diverged
     examples:
       - {line: '2026-11-23 01:26:36,976 INFO:  stderr=pg_rewind: servers diverged at WAL location 0/30139D0 on timeline 1', fields: {lsn: "0/30139D0", timeline: "1"}, real: true}
       - {line: '2025-08-10 21:57:43,740 INFO:  stdout=pg_rewind: servers diverged at WAL location 0/4015EB0 on timeline 2', fields: {lsn: "0/4015EB0", timeline: "2"}}
       - {line: '2025-08-10 21:57:43,740 INFO:  stderr=pg_rewind: servers diverged at WAL location 0/4015EB0 on timeline 2', fields: {lsn: "0/4015EB0", timeline: "2"}}
+      - {line: '2025-08-10 21:57:43,740 INFO: pg_rewind: pg_rewind: servers diverged at WAL location 0/4015EB0 on timeline 2', fields: {lsn: '0/4015EB0', timeline: '2'}}
   - id: rewind_output_not_required
     meaning: pg_rewind found that no rewind is required.
     versions: ">=2.0.0"
     origin: patroni/postgresql/rewind.py
-    pattern: ' ?std(?:out|err)=pg_rewind: no rewind required'
+    pattern: '(?: ?std(?:out|err)=|pg_rewind: )pg_rewind: no rewind required'
     event: rewind.not_required
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO:  stdout=pg_rewind: no rewind required'}
+      - {line: '2025-08-10 21:57:43,740 INFO: pg_rewind: pg_rewind: no rewind required'}
   - id: rewind_output_error
     meaning: pg_rewind failed with this error.
     versions: ">=2.0.0"
     origin: patroni/postgresql/rewind.py
-    pattern: ' ?std(?:out|err)=pg_rewind: (?:error|fatal): (?<error>.*)'
+    pattern: '(?: ?std(?:out|err)=|pg_rewind: )pg_rewind: (?:error|fatal): (?<error>.*)'
     event: rewind.failed
     examples:
       - line: '2025-08-10 21:57:43,740 INFO:  stderr=pg_rewind: error: could not open file "/var/lib/postgresql/data/pg_wal/000000010000000000000003": No such file or directory'
         fields: {error: 'could not open file "/var/lib/postgresql/data/pg_wal/000000010000000000000003": No such file or directory'}
+      - {line: '2025-08-10 21:57:43,740 INFO: pg_rewind: pg_rewind: error: could not find previous WAL record at 0/3000060', fields: {error: 'could not find previous WAL record at 0/3000060'}}
   - id: tool_output
     meaning: Patroni logged the output of pg_rewind or of crash recovery.
     versions: ">=2.0.0"
@@ -2098,6 +2170,24 @@ messages:
     pattern: ' ?std(?:out|err)='
     examples:
       - {line: '2026-11-23 01:26:36,976 INFO:  stdout=', real: true}
+  - id: basebackup_output_error
+    meaning: pg_basebackup failed with this error.
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/bootstrap.py
+    pattern: 'pg_basebackup: pg_basebackup: (?:error|fatal): (?<error>.+)'
+    event: clone.failed
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: pg_basebackup: pg_basebackup: error: could not read COPY data: server closed the connection unexpectedly', fields: {error: 'could not read COPY data: server closed the connection unexpectedly'}}
+  - id: tool_progress
+    meaning: Patroni passed on a line of pg_rewind or pg_basebackup, which runs with the option progress.
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/rewind.py, patroni/postgresql/bootstrap.py
+    pattern: '(?:pg_rewind|pg_basebackup): '
+    levels: [INFO]
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: pg_rewind: 20480/53912 kB (37%) copied'}
+      - {line: '2025-08-10 21:57:43,740 INFO: pg_rewind: pg_rewind: Done!'}
+      - {line: '2025-08-10 21:57:43,740 INFO: pg_basebackup: 23012/23012 kB (100%), 1/1 tablespace'}
   - id: rewind_fetch_missing
     meaning: pg_rewind needs a WAL file that is missing, so Patroni is fetching it from the archive.
     versions: ">=2.0.0"
@@ -2588,6 +2678,28 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Synchronous standby status assigned to [''pg2'']', fields: {members: "pg2", reason: assigned}}
       - {line: '2025-08-10 21:57:43,740 INFO: Synchronous standby status assigned to [''pg2'', ''pg3'']', fields: {members: 'pg2'', ''pg3', reason: assigned}}
+  - id: sync_placeholder
+    meaning: 'Strict synchronous mode is on and no standby qualifies, so Patroni names one that does not exist: every commit waits until a real one qualifies.'
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/sync.py
+    pattern: 'Assigning synchronous_standby_names to (?:ANY \d+ \()?__patroni_strict_sync_replica_placeholder__\)?$'
+    event: replication.sync_missing
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: Assigning synchronous_standby_names to __patroni_strict_sync_replica_placeholder__'}
+      - {line: '2025-08-10 21:57:43,740 INFO: Assigning synchronous_standby_names to ANY 1 (__patroni_strict_sync_replica_placeholder__)'}
+    near_misses:
+      - '2025-08-10 21:57:43,740 INFO: Assigning synchronous_standby_names to pg2'
+  - id: sync_quorum_assigning
+    meaning: Patroni changed how many of which standbys must confirm a commit in quorum mode.
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/sync.py
+    pattern: 'Assigning synchronous_standby_names to ANY (?<count>\d+) \((?!__patroni_strict)'
+    event: replication.sync_changed
+    set: {reason: assigned}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: Assigning synchronous_standby_names to ANY 1 (pg2,pg3)', fields: {count: '1', reason: assigned}}
+    near_misses:
+      - '2025-08-10 21:57:43,740 INFO: Assigning synchronous_standby_names to 2 (pg2,pg3)'
   - id: sync_assigning
     meaning: Patroni is changing synchronous_standby_names on the leader.
     versions: "all (>=1.6)"
@@ -2595,7 +2707,7 @@ messages:
     pattern: 'Assigning (?:synchronous standby status|synchronous_standby_names) to '
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Assigning synchronous standby status to [''pg2'']'}
-      - {line: '2025-08-10 21:57:43,740 INFO: Assigning synchronous_standby_names to [''pg2'']'}
+      - {line: '2025-08-10 21:57:43,740 INFO: Assigning synchronous_standby_names to pg2'}
   - id: sync_updating_temporarily
     meaning: Patroni temporarily shortened the list of synchronous standbys in the DCS while it changes them.
     versions: ">=2.0.0"
@@ -2623,14 +2735,54 @@ messages:
     event: replication.sync_missing
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: No standbys available!'}
-  - id: sync_no_active_main
+  - id: sync_none_connected
     meaning: 'Strict synchronous mode is on and no standby is connected: every commit waits until one comes back.'
     versions: ">=5.0.0"
     origin: patroni/ha.py
     pattern: 'No active replication connections from Patroni members and synchronous_mode_strict is requested\.'
     event: replication.sync_missing
     examples:
-      - line: '2025-08-10 21:57:43,740 WARNING: No active replication connections from Patroni members and synchronous_mode_strict is requested. pg_rewind: servers diverged at WAL location 0/4015EB0 on timeline 2Commits will be delayed.'
+      - line: '2025-08-10 21:57:43,740 WARNING: No active replication connections from Patroni members and synchronous_mode_strict is requested. Continue using old value of synchronous_standby_names="pg2". Commits will be delayed.'
+  - id: sync_none_in_site
+    meaning: 'Strict synchronous mode is on and no standby is connected from a site that synchronous_cross_site allows: every commit waits until one is.'
+    versions: ">=5.0.0"
+    origin: patroni/ha.py
+    pattern: 'No active replication connections from Patroni members that satisfy current (?<setting>synchronous_cross_site) configuration and synchronous_mode_strict is requested\.'
+    event: replication.sync_missing
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: No active replication connections from Patroni members that satisfy current synchronous_cross_site configuration and synchronous_mode_strict is requested. Commits will be delayed.', fields: {setting: synchronous_cross_site}}
+  - id: sync_wrong_site
+    meaning: The listed members are no longer synchronous standbys, because synchronous_cross_site does not allow their site.
+    versions: ">=5.0.0"
+    origin: patroni/ha.py
+    pattern: 'Synchronous standbys \[''(?<members>[^\]]+)''\] don''t satisfy (?<setting>synchronous_cross_site)=(?<value>\w+), (?:removed|failed to remove) '
+    event: replication.sync_changed
+    set: {reason: removed}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Synchronous standbys [''pg2''] don''t satisfy synchronous_cross_site=remote_only, removed [''pg2''] from /sync', fields: {members: 'pg2', setting: synchronous_cross_site, value: remote_only, reason: removed}}
+      - {line: '2025-08-10 21:57:43,740 WARNING: Synchronous standbys [''pg2''] don''t satisfy synchronous_cross_site=local_only, failed to remove [''pg2''] from /sync', fields: {members: 'pg2', setting: synchronous_cross_site, value: local_only, reason: removed}}
+  - id: sync_site_mode_invalid
+    meaning: synchronous_cross_site has an unknown value, so Patroni picks synchronous standbys in any site.
+    versions: ">=5.0.0"
+    origin: patroni/global_config.py
+    pattern: 'Invalid value of (?<setting>synchronous_cross_site): ''?(?<value>[^'']{0,200})''?, defaulting to '
+    event: fault.configuration
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Invalid value of synchronous_cross_site: ''remote'', defaulting to ''any''', fields: {setting: synchronous_cross_site, value: remote}}
+  - id: sync_in_force
+    meaning: Patroni has made sure that commits now wait for a synchronous standby.
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/sync.py
+    pattern: 'Checkpointer processed a non-empty synchronous_standby_names$'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: Checkpointer processed a non-empty synchronous_standby_names'}
+  - id: sync_not_verified
+    meaning: Patroni could not make sure that commits wait for the new synchronous standby. Until it can, that standby is not recorded as one that may take over.
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/sync.py
+    pattern: 'Failed to verify that checkpointer processed synchronous_standby_names='
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Failed to verify that checkpointer processed synchronous_standby_names=pg2: the reload was not forwarded in time'}
   - id: sync_factor_low
     meaning: 'There are too few synchronous standbys: every commit waits until more come back.'
     versions: "4.0-4.1"
@@ -2736,9 +2888,10 @@ messages:
     meaning: Patroni is about to drop a replication slot.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/slots.py
-    pattern: 'Trying to drop (?:unknown )?replication slot ''[^'']+'''
+    pattern: 'Trying to drop (?:unknown |logical )?replication slot ''[^'']+'''
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Trying to drop unknown replication slot ''pg1'''}
+      - {line: '2025-08-10 21:57:43,740 INFO: Trying to drop logical replication slot ''app'' with failover=true and synced=false'}
   - id: slot_drop_active
     meaning: Patroni could not drop a replication slot because it is in use.
     versions: "3.3.3-3.3.11, >=4.0.2"
@@ -2952,6 +3105,13 @@ messages:
       - {line: '2026-11-23 01:42:58,018 INFO: No PostgreSQL configuration items changed, nothing to reload.', real: true}
       - {line: '2026-11-23 01:49:03,082 INFO: No local configuration items changed.', real: true}
       - {line: '2025-08-10 21:57:43,740 INFO: Reloading PostgreSQL configuration.'}
+  - id: recovery_settings_changed
+    meaning: Patroni is changing the named recovery settings of this replica, usually so that it follows another leader.
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/config.py
+    pattern: 'Recovery parameters changed, (?:restart|reload) required: '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 INFO: Recovery parameters changed, reload required: primary_conninfo, primary_slot_name'}
   - id: ttl_rule
     meaning: The settings break the rule loop_wait + 2 * retry_timeout <= ttl, so Patroni adjusted them.
     versions: ">=3.2.0"
@@ -2980,6 +3140,13 @@ messages:
     event: fault.configuration
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Removing integer parameter=max_wal_senders from the config due to the invalid value=many', fields: {setting: max_wal_senders, value: many}}
+  - id: role_parameter_ignored
+    meaning: Patroni ignores this parameter in the settings for one role, because it manages the parameter for all roles alike.
+    versions: ">=5.0.0"
+    origin: patroni/config.py
+    pattern: 'Role-based config attempted to override protected parameter '''
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Role-based config attempted to override protected parameter ''max_connections'', ignoring'}
   - id: failed_reload_config
     meaning: Patroni could not reload its configuration file.
     versions: "all (>=1.6)"
@@ -3500,6 +3667,21 @@ messages:
     pattern: 'Connected to Etcd node with term \d+\. Old known term \d+\. Switching to another node\.'
     examples:
       - {line: '2026-11-23 01:29:18,922 WARNING: Connected to Etcd node with term 2. Old known term 50. Switching to another node.', real: true}
+  - id: etcd_tls_relaxed
+    meaning: As its settings ask, Patroni checks etcd's certificate less strictly than by default, or not at all.
+    versions: ">=5.0.0"
+    origin: patroni/dcs/etcd.py
+    pattern: 'Etcd TLS (?:(?:certificate|hostname) verification is disabled|Common Name fallback is enabled)$'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Etcd TLS certificate verification is disabled'}
+      - {line: '2025-08-10 21:57:43,740 WARNING: Etcd TLS Common Name fallback is enabled'}
+  - id: etcd_tls_strict
+    meaning: Patroni cannot follow hostname_checks_common_name, so etcd's certificate must have the host in subjectAltName.
+    versions: ">=5.0.0"
+    origin: patroni/dcs/etcd.py
+    pattern: 'This TLS backend (?:cannot enable|requires an explicit cacert when enabling) Common Name fallback'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: This TLS backend cannot enable Common Name fallback; retaining SAN-only verification'}
   - id: etcd_kvcache_dead
     meaning: Patroni's watch on etcd could not connect to any etcd server.
     versions: ">=2.0.0"
@@ -3586,6 +3768,13 @@ messages:
     pattern: '(?:Request to \S+ coordinator leader |Failed to load \S+ coordinator cluster from |Exception when working with pg_dist_node|Exception when executing query "|Failed to parse connection url |Rolling back transaction\. |Discarding event )'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Request to Citus coordinator leader pg1 http://pg1:8008/citus failed: MaxRetryError()'}
+  - id: citus_database_failed
+    meaning: Patroni could not create a Citus database or its extension, and tries again in its next cycle.
+    versions: ">=5.0.0"
+    origin: patroni/postgresql/mpp/citus.py
+    pattern: 'Error while bootstrapping Citus database '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Error while bootstrapping Citus database shop: UndefinedFile()'}
   - id: aws
     meaning: Patroni's AWS script could not read instance metadata or set tags.
     versions: "all (>=1.6)"

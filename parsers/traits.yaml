@@ -3,8 +3,8 @@ traits:
   # The agent
   - trait: renews_lock
     events: [leader.renewed, leader.demoting, server.crash_recovery]
-    pattern: 'updated leader lock'
-    examples: ['INFO: updated leader lock during promote']
+    pattern: 'updated leader lock|the leader with the lock, in recovery'
+    examples: ['INFO: updated leader lock during promote', 'INFO: no action. I am (a), the leader with the lock, in recovery (promotion has not completed)']
     near_misses: ['ERROR: failed to update leader lock']
   - trait: task_starts
     events: [leader.renewed, leader.demoting, server.crash_recovery]
