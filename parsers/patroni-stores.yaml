@@ -67,6 +67,13 @@ messages:
     pattern: 'Deregister service \S+'
     examples:
       - {line: '2025-08-10 21:57:31,402 INFO: Deregister service postgres-cluster/pg1'}
+  - id: consul_check_deprecated
+    meaning: Patroni's library for Consul warns of an old way to define a health check, which still works.
+    versions: "python-consul"
+    origin: python-consul
+    pattern: 'DEPRECATED: use consul\.Check\.'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: DEPRECATED: use consul.Check.script/http/ttl to specify check'}
 
   # --- any store: errors whose traceback names the store ---------------------------------------------------------
   - id: store_get_cluster
@@ -93,6 +100,29 @@ messages:
     pattern: 'Applying custom pysyncobj timeouts: '
     examples:
       - {line: '2025-08-10 21:57:43,740 INFO: Applying custom pysyncobj timeouts: raftMinTimeout=2.0'}
+  - id: raft_unresolved
+    meaning: Patroni's built-in Raft cannot resolve the host name of a partner.
+    versions: "pysyncobj"
+    origin: pysyncobj/dns_resolver.py
+    pattern: 'failed to resolve hostname: (?<host>\S+)$'
+    event: fault.name_unresolved
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: failed to resolve hostname: pg3', fields: {host: 'pg3'}}
+  - id: raft_library_failed
+    meaning: Patroni's built-in Raft could not start, do its work, or store or pass on its state.
+    versions: "pysyncobj"
+    origin: pysyncobj/syncobj.py, pysyncobj/serializer.py
+    pattern: '(?:failed to perform initialization|failed _onTick in |failed to load full dump|Failed to store full dump|Error reading transmission file|Failed to open file for (?:transmission|incoming transition)|Failed to (?:write|rename temporary) incoming transition|request to switch to unsupported code version)'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: failed to perform initialization'}
+      - {line: '2025-08-10 21:57:43,740 WARNING: Failed to store full dump'}
+  - id: raft_journal_short
+    meaning: The journal of Patroni's built-in Raft lacks its last entries, as after a crash; the partners send them again.
+    versions: "pysyncobj"
+    origin: pysyncobj/syncobj.py
+    pattern: 'raftCommitIndex \(\d+\) exceeds journal end '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: raftCommitIndex (812) exceeds journal end (809) after loading dump, likely due to unsynced journal entries lost on crash; clamping to journal end'}
 
   - id: kubernetes_error
     meaning: A request from Patroni to the Kubernetes API failed with this error.
@@ -185,6 +215,13 @@ messages:
       - {line: '2025-08-10 21:57:31,402 ERROR: Failed to create /service/postgres-cluster/leader: ConnectionLoss()', fields: {store: zookeeper, path: /service/postgres-cluster/leader, error: ConnectionLoss()}}
     near_misses:
       - '2025-08-10 21:57:31,402 ERROR: Failed to create physical replication slot ''pg2'''
+  - id: zookeeper_not_created
+    meaning: Patroni could not create a znode in ZooKeeper; a traceback follows. Another member may just have been faster.
+    versions: "all (>=1.6)"
+    origin: patroni/dcs/zookeeper.py
+    pattern: 'Failed to create /[^\s:]+$'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Failed to create /service/shop/initialize'}
   - id: zookeeper_update_failed
     meaning: Patroni could not update a znode in ZooKeeper; a traceback follows.
     versions: "all (>=1.6)"
@@ -204,6 +241,54 @@ messages:
     examples:
       - {line: '2025-08-10 21:57:31,402 WARNING: Connection dropped: socket connection broken', fields: {store: zookeeper, error: socket connection broken}}
       - {line: '2025-08-10 21:57:31,402 WARNING: Connection dropped: socket connection error: Connection refused', fields: {store: zookeeper, error: 'socket connection error: Connection refused'}}
+  - id: zookeeper_timed_out
+    meaning: A ZooKeeper server did not answer in time.
+    versions: "kazoo"
+    origin: kazoo.protocol.connection
+    pattern: 'Connection time-out(?:: (?<error>.{0,300}))?$'
+    event: dcs.unreachable
+    set: {store: zookeeper}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Connection time-out: socket time-out during read', fields: {error: 'socket time-out during read', store: zookeeper}}
+  - id: zookeeper_expiry_told
+    meaning: ZooKeeper answered that this member's session has expired. If it held the leader lock, it has lost that too.
+    versions: "kazoo"
+    origin: kazoo.protocol.connection
+    pattern: 'Session has expired$'
+    event: dcs.lease_lost
+    set: {store: zookeeper, reason: session}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Session has expired', fields: {store: zookeeper, reason: session}}
+  - id: zookeeper_login_refused
+    meaning: ZooKeeper refused Patroni's login, and the connection is closed.
+    versions: "kazoo"
+    origin: kazoo.protocol.connection
+    pattern: '(?<error>AUTH_FAILED) closing'
+    event: dcs.unreachable
+    set: {store: zookeeper}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: AUTH_FAILED closing: ', fields: {error: 'AUTH_FAILED', store: zookeeper}}
+  - id: zookeeper_library_failed
+    meaning: Patroni's library for ZooKeeper met an unexpected error; a traceback follows.
+    versions: "kazoo"
+    origin: kazoo.client, kazoo.protocol.connection
+    pattern: '(?:Error in connection state listener|Exception in worker queue thread|Unhandled exception in connection loop|Exception raised during deserialization of request)'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Unhandled exception in connection loop'}
+  - id: zookeeper_writable_found
+    meaning: Patroni leaves a read-only ZooKeeper server for one that accepts writes.
+    versions: "kazoo"
+    origin: kazoo.protocol.connection
+    pattern: 'Found a RW server, dropping connection$'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Found a RW server, dropping connection'}
+  - id: zookeeper_event_unknown
+    meaning: Patroni's library for ZooKeeper ignored a kind of notification that it does not know.
+    versions: "kazoo"
+    origin: kazoo.protocol.connection
+    pattern: 'Received unknown event -?\d+$'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Received unknown event 5'}
   - id: zookeeper_retries_spent
     meaning: Patroni could not connect to any ZooKeeper server and has used up its retries.
     versions: "kazoo"

@@ -647,6 +647,10 @@ troubles:
     says: Patroni ignores the compress option of pg_basebackup because it is not server-side.
     advice: Set compress under postgresql.basebackup to a value such as server-gzip or server-zstd, or remove it.
     example: '2025-08-10 21:57:43,740 ERROR: compress option for basebackup must use server-side compression (e.g., server-gzip, server-zstd). Client-side compression is not allowed.'
+  - id: tool_option_ignored
+    messages: [tool_option_ignored]
+    rank: symptom
+    advice: 'Correct or remove the option under bootstrap.initdb, postgresql.basebackup or postgresql.rewind. Each entry is a name, or one `name: value` with a string as its value.'
   - id: initdb_options
     signs: ['option for initdb is not allowed | ^Error when parsing initdb | ^initdb options must be list']
     breaks: agent
@@ -749,12 +753,12 @@ troubles:
     rank: symptom
     advice: 'Leave it if it comes once after a restart or change of leader. If it repeats, look for synchronous_standby_names in postgresql.auto.conf on the leader and reset it: in synchronous mode only Patroni may set it.'
   - id: sync_names_unparsable
-    signs: ['^Unparsable synchronous_standby_names value | ^Unparseable synchronous_standby_names value']
+    messages: [sync_names_unparsed]
     says: Patroni cannot parse synchronous_standby_names and treats it as empty.
     advice: 'Find where it is set with `SELECT sourcefile FROM pg_settings WHERE name = ''synchronous_standby_names''`, and remove a value set by hand: in synchronous mode Patroni writes it.'
     example: '2025-08-10 21:57:43,740 WARNING: Unparsable synchronous_standby_names value ''pg2,'': Unexpected token comma '','' at 3'
   - id: quorum_state_differs
-    signs: ['^Quorum and sync not guaranteed to overlap | ^Mismatched sets: voter only | ^Quorum … < 0 of ( | ^Quorum … >= N of ( | ^Sync … < 0 of ( | ^Sync … > N of (']
+    messages: [quorum_inconsistent]
     rank: symptom
     says: The quorum recorded in the DCS does not fit synchronous_standby_names.
     advice: Compare `SHOW synchronous_standby_names` on the leader with `patronictl list`; Patroni normally aligns them in one cycle. If the line repeats, remove any value set with ALTER SYSTEM, and upgrade Patroni.
@@ -1269,7 +1273,7 @@ troubles:
     says: log.format or log.dateformat has the wrong type, and Patroni ignores it.
     advice: 'Write log.format and log.dateformat as quoted strings, and reload Patroni. Only with `log.type: json` may the format be a list of field names and `field: new_name` pairs.'
   - id: log_records_lost
-    signs: ['^QueueHandler has lost']
+    messages: [log_records_lost]
     says: Patroni dropped log lines because it could not write them fast enough, so this log has a gap.
     advice: 'Check what blocks the output: the disk of log.dir, journald or the container''s log driver. If it is only the volume of lines, leave level DEBUG or raise log.max_queue_size.'
     example: '2025-08-10 21:57:43,740 WARNING: QueueHandler has lost 120 log records'
@@ -1317,7 +1321,7 @@ troubles:
     rank: symptom
     advice: Check that the DCS has a leader and answers {member} well within retry_timeout; its own log at this time shows elections or a slow disk. For short stalls, raise retry_timeout and ttl together with `patronictl edit-config`.
   - id: dcs_name_unknown
-    messages: [resolve_failed, early_cannot_resolve]
+    messages: [resolve_failed, raft_unresolved, early_cannot_resolve]
     rank: symptom
     says: Patroni cannot resolve the host name of a DCS server or of another member.
     advice: Try `getent hosts HOST` on {member}. Start that host if it is a container that is gone; otherwise correct DNS, /etc/hosts, or the name in patroni.yml or in the address that the host advertises.
@@ -1477,8 +1481,20 @@ troubles:
     rank: symptom
     advice: 'Leave it if it follows a restart of Patroni or a change of ttl. If it repeats, two Patroni processes use the same `name` in etcd: give each its own.'
   - id: etcd_cluster_changed
-    messages: [etcd_cluster_id_changed]
+    messages: [etcd_cluster_id_changed, etcd_v2_cluster_id_changed]
     advice: 'Compare cluster_id in `etcdctl endpoint status -w json` for all hosts in patroni.yml: they must be one cluster, or two members can each hold a lock. If etcd was set up anew on purpose, verify `patronictl show-config`.'
+  - id: etcd_settings_incomplete
+    messages: [etcd_settings_incomplete]
+    severity: warning
+    advice: Give both username and password in the etcd or etcd3 section of patroni.yml, or neither, and check its hosts or srv.
+  - id: etcd_library_failed
+    messages: [etcd_library_failed, etcd_traceback]
+    rank: symptom
+    advice: Run `etcdctl endpoint health --endpoints=ALL_URLS` from {member}, and restore etcd's quorum or the network to it; the last line of a traceback has etcd's answer.
+  - id: etcd_key_changed
+    messages: [etcd_key_changed]
+    rank: symptom
+    advice: See who leads with `patronictl list`, and look in Patroni's log on {member} for slow etcd requests or a gap longer than ttl just before.
   - id: etcd_member_stale
     messages: [etcd_lower_term]
     rank: symptom
@@ -1607,7 +1623,7 @@ troubles:
     advice: Compare `getAcl /NAMESPACE/SCOPE` in zkCli.sh with zookeeper.auth_data and zookeeper.set_acls in patroni.yml; every member needs an identity with full rights there.
     example: '2025-08-10 21:57:43,740 ERROR: Failed to create /service/shop/leader: NoAuthError()'
   - id: zookeeper_session_expired
-    messages: [zookeeper_session_expired]
+    messages: [zookeeper_session_expired, zookeeper_expiry_told]
     rank: symptom
     advice: See who leads with `patronictl list`. Look for a stall of {member}, or an election in ZooKeeper's log, at this time; check too that ZooKeeper's maxSessionTimeout is not below Patroni's ttl.
   - id: zookeeper_session_foreign
@@ -1631,13 +1647,21 @@ troubles:
       Traceback (most recent call last):
       kazoo.exceptions.ConnectionLoss
   - id: zookeeper_connection_broke
-    messages: [zookeeper_dropped, zookeeper_transition]
+    messages: [zookeeper_dropped, zookeeper_timed_out, zookeeper_login_refused, zookeeper_transition]
     rank: symptom
     advice: Run `zkServer.sh status` on the servers in zookeeper.hosts; their logs show a restart, an election, a slow fsync or maxClientCnxns. The session survives if Patroni reaches another server within ttl.
+  - id: zookeeper_library_failed
+    messages: [zookeeper_library_failed]
+    rank: symptom
+    advice: See with `patronictl list` that {member} is still listed, and check ZooKeeper with `zkServer.sh status`. The traceback's last line names the error.
   - id: zookeeper_write_failed
     messages: [zookeeper_create_failed, zookeeper_update_failed]
     rank: symptom
     advice: Check ZooKeeper's quorum with `zkServer.sh status` if the exception tells of a lost connection, session or timeout. BadVersionError only means that somebody else wrote the znode first.
+  - id: zookeeper_create_exception
+    messages: [zookeeper_not_created]
+    rank: symptom
+    advice: 'Leave it if the traceback ends in NodeExistsError: another member was faster. Otherwise check ZooKeeper''s quorum with `zkServer.sh status`, and Patroni''s rights with `getAcl` in zkCli.sh.'
   - id: zookeeper_delete_failed
     messages: [store_keys]
     signs: ['Failed to remove / | Unable to delete initialize key']
@@ -1759,9 +1783,17 @@ troubles:
     advice: Start Patroni or patroni_raft_controller on a majority of the nodes, and check that raft.self_addr, partner_addrs and password agree and the port is open. `syncobj_admin -conn HOST:PORT -status` shows who is connected.
     example: '2025-08-10 21:57:43,740 INFO: waiting on raft'
   - id: raft_failed
-    messages: [raft_tick]
+    messages: [raft_tick, raft_library_failed]
     rank: symptom
     advice: Check that raft.data_dir is writable and has free space, and that the port of raft.self_addr is free; the traceback's last line tells which. `syncobj_admin -conn HOST:PORT -status` shows whether the others have a majority.
+  - id: raft_journal_short
+    messages: [raft_journal_short]
+    rank: symptom
+    severity: info
+    advice: Leave it if it comes once after a crash of the host. `syncobj_admin -conn HOST:PORT -status` shows whether this member has caught up.
+  - id: raft_diverged
+    messages: [raft_diverged]
+    advice: Run `patronictl list` on every member, and check that all name the same leader. `syncobj_admin -conn HOST:PORT -status` shows the state of each partner.
   - id: raft_timeouts
     signs: ['RaftError: … must be >']
     breaks: agent
@@ -1798,7 +1830,7 @@ troubles:
     advice: Check with `patronictl list` that the worker group has a leader, and that pg_dist_node on the coordinator names it; Patroni's log in that group shows what delayed the change.
     example: '2025-08-10 21:57:43,740 WARNING: Rolling back transaction. Last known status: PgDistTask(groupid=1)'
   - id: citus_metadata
-    messages: [coordinator_failed]
+    messages: [coordinator_failed, citus_thread_failed]
     rank: symptom
     advice: Check that citus.database has the citus extension, and that the coordinator's superuser can log in to every worker (pg_hba.conf, password, TLS). PostgreSQL's log on the coordinator has the failed statement; Patroni tries again.
   - id: citus_database_failed
@@ -1851,30 +1883,34 @@ troubles:
     says: The WAL-E script could not list or restore a backup.
     advice: 'Run `envdir DIR wal-e backup-list --detail LATEST` as Patroni''s user: it must print exactly one backup. Correct the credentials or the storage prefix in that directory.'
   - id: barman_api_silent
-    signs: ['^pg-backup-api is not working | ^An issue was faced while trying to create a … operation | ^Attempt … on method PgBackupApi']
+    messages: [barman_script_failed]
     rank: symptom
     says: patroni_barman gets no usable answer from pg-backup-api on the Barman host.
     advice: Try `curl API_URL/status` from {member}. Start pg-backup-api on the Barman host, or correct --api-url, --barman-server, --cert-file and --key-file.
     example: '2025-08-10 21:57:43,740 ERROR: pg-backup-api is not working: ApiNotOk()'
   - id: barman_status_unknown
+    messages: [barman_script_failed]
     signs: ['^Maximum number of retries exceeded, exiting']
     rank: symptom
     says: patroni_barman lost track of an operation that may still run on the Barman host.
     advice: Check on the Barman host that pg-backup-api runs and whether the operation goes on, before another is started. Raise --max-retries or --retry-wait for short outages.
     example: '2025-08-10 21:57:43,740 ERROR: Maximum number of retries exceeded, exiting.'
   - id: barman_recovery_failed
+    messages: [barman_script_failed]
     signs: ['^Recovery operation failed']
     rank: symptom
     says: Barman could not restore the backup to this member.
     advice: Read barman.log on the Barman host. Check that `barman list-backups SERVER` has the backup, and that --ssh-command lets Barman log in here and write the data directory.
     example: '2025-08-10 21:57:43,740 ERROR: Recovery operation failed.'
   - id: barman_switch_failed
+    messages: [barman_script_failed]
     signs: ['^Config switch operation failed']
     rank: symptom
     says: Barman did not switch its configuration, so it may still back up the former primary.
     advice: Run `barman config-switch SERVER MODEL` on the Barman host to see why; the model must exist and belong to the server's cluster. Then run `barman check SERVER`.
     example: '2025-08-10 21:57:43,740 ERROR: Config switch operation failed.'
   - id: barman_switch_arguments
+    messages: [barman_script_failed]
     signs: ['^One, and only one among ''barman_model''']
     says: patroni_barman was called with contradictory options and did nothing.
     advice: Give `patroni_barman config-switch` either --barman-model or --reset in postgresql.callbacks.
@@ -1898,7 +1934,7 @@ troubles:
 
   # Routine
   - id: routine
-    messages: [started_as_secondary, manual_to, manual_already_leader, failover_is_switchover, zookeeper_lost_race, watchdog_absent, rewind_output_diverged, api_exception, traceback_record, etcd_auth, etcd_tls_relaxed]
+    messages: [started_as_secondary, manual_to, manual_already_leader, failover_is_switchover, zookeeper_lost_race, watchdog_absent, rewind_output_diverged, api_exception, traceback_record, etcd_auth, etcd_tls_relaxed, etcd_without_cluster_id, http_headers_odd, consul_check_deprecated, zookeeper_writable_found, zookeeper_event_unknown]
     rank: harmless
 
   # Exceptions and libraries' lines that no rule above explains
@@ -1927,17 +1963,11 @@ troubles:
     advice: Give the token in consul.token write on the key_prefix NAMESPACE/SCOPE, on session_prefix and, with register_service, on the service of the scope's name.
     example: 'consul.base.ACLPermissionDenied: Permission denied'
   - id: zookeeper_session_ended
-    signs: ['^Session has expired | ^kazoo.exceptions.SessionExpiredError | ^Zookeeper session closed, state: EXPIRED_SESSION']
+    signs: ['^kazoo.exceptions.SessionExpiredError | ^Zookeeper session closed, state: EXPIRED_SESSION']
     rank: symptom
     says: This member's ZooKeeper session has expired, and with it any leader lock that it held.
     advice: See who leads with `patronictl list`. Look for a stall of {member}, or an election in ZooKeeper's log, at this time; check too that ZooKeeper's maxSessionTimeout is not below Patroni's ttl.
-    example: '2025-08-10 21:57:43,740 WARNING: Session has expired'
-  - id: zookeeper_create_exception
-    signs: ['^Failed to create /']
-    rank: symptom
-    says: Patroni could not create a znode in ZooKeeper.
-    advice: 'Leave it if the traceback ends in NodeExistsError: another member was faster. Otherwise check ZooKeeper''s quorum with `zkServer.sh status`, and Patroni''s rights with `getAcl` in zkCli.sh.'
-    example: '2025-08-10 21:57:43,740 ERROR: Failed to create /service/shop/initialize'
+    example: 'kazoo.exceptions.SessionExpiredError'
   - id: zookeeper_exception
     signs: ['KazooTimeoutError | ^kazoo.exceptions.Connection | ^kazoo.retry.RetryFailedError | ^Zookeeper connection lost | ^Connection time-out']
     rank: symptom

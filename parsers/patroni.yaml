@@ -2546,6 +2546,13 @@ messages:
     pattern: '(?:Thresholds are OK, using wal-e basebackup|continue with base backup from S3 since|wal-e (?:backup size diff|did not find|returned more than)|Unhandled exception when running WAL-E restore|could not query wal-e latest backup|unable to get some of WALE|could not determine difference with the|coul?d not create missing |could not remove broken |init error: )'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: wal-e did not find any backups'}
+  - id: barman_script_failed
+    meaning: patroni_barman, which restores a backup or switches Barman's configuration, has failed.
+    versions: ">=3.3.0"
+    origin: patroni/scripts/barman
+    pattern: '(?:pg-backup-api is not working|An issue was faced while trying to create a |Attempt \d+ of \d+ on method |Maximum number of retries exceeded, exiting|(?:Recovery|Config switch) operation failed\.|One, and only one among ''barman_model'')'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Recovery operation failed.'}
 
   # Bootstrap of a cluster
   - id: trying_bootstrap_new
@@ -2848,6 +2855,23 @@ messages:
       - {line: '2025-08-10 21:57:43,740 WARNING: Inconsistent state of /sync key detected, leader = pg1 doesn''t match pg2, updating synchronous replication key', fields: {reason: inconsistent}}
       - line: '2025-08-10 21:57:43,740 WARNING: Inconsistent state between synchronous_standby_names = [''pg2''] and /sync = [''pg3''] key detected, updating synchronous replication key...'
         fields: {reason: inconsistent}
+  - id: quorum_inconsistent
+    meaning: The quorum in the DCS does not fit synchronous_standby_names, and Patroni is correcting that.
+    versions: ">=4.0.0"
+    origin: patroni/quorum.py
+    pattern: '(?:Quorum and sync not guaranteed to overlap: |Mismatched sets: voter only=|Quorum -?\d+ (?:< 0|>= N) of \(|Sync -?\d+ (?:< 0|> N) of \()'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Mismatched sets: voter only={''pg2''} sync only={''pg3''}'}
+      - {line: '2025-08-10 21:57:43,740 WARNING: Quorum 2 >= N of (pg2, pg3)'}
+    near_misses:
+      - '2025-08-10 21:57:43,740 INFO: Quorum requirement 1 can not be reached'
+  - id: sync_names_unparsed
+    meaning: Patroni cannot read the value of synchronous_standby_names, and takes it for empty.
+    versions: ">=3.0.0"
+    origin: patroni/postgresql/sync.py
+    pattern: 'Unpars(?:able|eable) synchronous_standby_names value '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Unparsable synchronous_standby_names value ''a b'': Got token ident ''b'' while expecting comma at 2'}
   - id: sync_update_failed
     meaning: Patroni could not update the state of synchronous replication in the DCS.
     versions: "all (>=1.6)"
@@ -3294,6 +3318,13 @@ messages:
     pattern: '(?:Failed to import "python-json-logger" library|Failed to initialize JsonFormatter|Expected (?:each item of |renamed )?log |Failed to close the old log handler )'
     examples:
       - {line: '2025-08-10 21:57:43,740 ERROR: Failed to import "python-json-logger" library: ModuleNotFoundError("No module named ''pythonjsonlogger''"). Falling back to the plain logger'}
+  - id: log_records_lost
+    meaning: Patroni dropped log lines because it could not write them fast enough.
+    versions: "all (>=1.6)"
+    origin: patroni/log.py
+    pattern: 'QueueHandler has lost \d+ log records$'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: QueueHandler has lost 120 log records'}
   - id: agent_files
     meaning: Patroni could not read or handle a file, or could not run a command.
     versions: "all (>=1.6)"
@@ -3660,6 +3691,43 @@ messages:
     event: fault.other
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Etcd Cluster ID changed from 14841639068965178418 to 7895810959607866176', fields: {old_value: "14841639068965178418", value: "7895810959607866176"}}
+  - id: etcd_v2_cluster_id_changed
+    meaning: 'etcd''s cluster ID changed: the etcd cluster was rebuilt, or Patroni is talking to a different one.'
+    versions: "python-etcd"
+    origin: etcd/client.py
+    pattern: 'The UUID of the cluster changed from '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: The UUID of the cluster changed from cdf818194e3a8c32 to 6d93c1f0a25b7e41.'}
+  - id: etcd_without_cluster_id
+    meaning: An answer lacked etcd's cluster ID, as when it comes from a proxy.
+    versions: "python-etcd"
+    origin: etcd/client.py
+    pattern: 'etcd response did not contain a cluster ID$'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: etcd response did not contain a cluster ID'}
+  - id: etcd_settings_incomplete
+    meaning: Patroni's library for etcd cannot use the login or the hosts that it was given.
+    versions: "python-etcd"
+    origin: etcd/client.py
+    pattern: '(?:Username provided without password|Password provided without username|List of hosts incompatible with allow_reconnect|Could not discover the etcd hosts from )'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Username provided without password, both are required for authentication'}
+  - id: etcd_library_failed
+    meaning: A request from Patroni's library to etcd failed, or no server is left to try.
+    versions: "python-etcd"
+    origin: etcd/client.py
+    pattern: '(?:Machines cache is empty, no machines to try|Unexpected request failure, re-raising|Raft Internal Error : |Connection to etcd failed due to )'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Machines cache is empty, no machines to try.'}
+      - {line: '2025-08-10 21:57:43,740 ERROR: Raft Internal Error : etcdserver: request timed out'}
+  - id: etcd_key_changed
+    meaning: A key in etcd, usually the leader lock, had expired or changed when Patroni went to write it.
+    versions: "etcd 2"
+    origin: etcd/client.py
+    pattern: '(?:Compare failed|Key not found|Key already exists) : '
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: Compare failed : [pg1 != pg2]'}
+      - {line: '2025-08-10 21:57:43,740 ERROR: Key not found : /service/shop/leader'}
   - id: etcd_lower_term
     meaning: Patroni connected to an etcd member that is stale or cut off, and is switching to another one.
     versions: "3.3.7-3.3.11, >=4.0.6"
@@ -3768,6 +3836,16 @@ messages:
     pattern: '(?:Request to \S+ coordinator leader |Failed to load \S+ coordinator cluster from |Exception when working with pg_dist_node|Exception when executing query "|Failed to parse connection url |Rolling back transaction\. |Discarding event )'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Request to Citus coordinator leader pg1 http://pg1:8008/citus failed: MaxRetryError()'}
+  - id: citus_thread_failed
+    meaning: Patroni's thread that keeps pg_dist_node up to date met an error and goes on; a traceback follows.
+    versions: ">=3.0.0"
+    origin: patroni/postgresql/mpp/citus.py
+    pattern: 'run$'
+    levels: [ERROR]
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: run'}
+    near_misses:
+      - '2025-08-10 21:57:43,740 ERROR: run failed'
   - id: citus_database_failed
     meaning: Patroni could not create a Citus database or its extension, and tries again in its next cycle.
     versions: ">=5.0.0"
@@ -3820,6 +3898,13 @@ messages:
     pattern: '(?:Retrying \(Retry\(total=|Connection pool is full, discarding connection|Connection pool size: |Certificate did not match expected hostname)'
     examples:
       - line: '2025-08-10 21:57:43,740 WARNING: Retrying (Retry(total=0, connect=None, read=None, redirect=0, status=None)) after connection broken by ''ReadTimeoutError("HTTPConnectionPool(host=''pg2'', port=8008): Read timed out. (read timeout=2)")'': /patroni'
+  - id: http_headers_odd
+    meaning: An answer to Patroni had malformed or contradictory HTTP headers; its HTTP library reads it all the same.
+    versions: "all"
+    origin: urllib3/connection.py, urllib3/response.py
+    pattern: '(?:Failed to parse headers \(url=|Received response with both Content-Length and Transfer-Encoding set)'
+    examples:
+      - {line: '2025-08-10 21:57:43,740 WARNING: Failed to parse headers (url=http://pg2:8008/patroni): [MissingHeaderBodySeparatorDefect()], unparsed data: '''''}
 
   # Messages whose beginning varies: tried last
   - id: priority_lower
@@ -4042,11 +4127,21 @@ messages:
     examples:
       - {line: '2026-11-23 01:37:24,291 WARNING: postgresql parameter wal_keep_size=0 failed validation, defaulting to 128MB', real: true}
       - {line: '2025-08-10 21:57:43,740 WARNING: Value=900000 of parameter=max_connections is too big, decreasing to 262143'}
+  - id: tool_option_ignored
+    meaning: Patroni ignores an option for initdb, pg_basebackup or pg_rewind that is malformed, or that it must set itself.
+    versions: "all (>=1.6)"
+    origin: patroni/utils.py
+    pattern: '(?:\S+ option for \S+ is not allowed$|\S+ options must be list or dict$|Error when parsing \S+ (?:key-value )?option )'
+    contains: [' option for ', ' options must be list or dict', 'Error when parsing ']
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: pgdata option for basebackup is not allowed'}
+      - {line: '2025-08-10 21:57:43,740 ERROR: rewind options must be list or dict'}
+      - {line: '2025-08-10 21:57:43,740 ERROR: Error when parsing basebackup option 5: value should be string value or a single key-value pair'}
   - id: config_other
     meaning: Patroni logged a warning about its settings.
     versions: "all (>=1.6)"
     origin: patroni/postgresql/config.py
-    pattern: '(?:Removing invalid parameter `|Conflicting configuration between |\S+ is missing from pg_controldata output|User creation (?:is not|via)|compress option for basebackup|Failed to remove some unwanted parameters|Faced an issue while parsing a validator|Ignored a non-YAML file|restapi\.server_tokens is set|Failed to parse (?:restapi\.)?thread_)'
+    pattern: '(?:Removing invalid parameter `|Conflicting configuration between |\S+ (?:setting )?is missing from pg_controldata output|User creation (?:is not|via)|compress option for basebackup|Failed to remove some unwanted parameters|Faced an issue while parsing a validator|Unexpected issue while reading parameters file|Ignored a non-YAML file|restapi\.server_tokens is set|Failed to parse (?:restapi\.)?thread_)'
     contains:
       - 'Removing invalid parameter `'
       - 'Conflicting configuration between '
@@ -4056,12 +4151,14 @@ messages:
       - 'compress option for basebackup'
       - 'Failed to remove some unwanted parameters'
       - 'Faced an issue while parsing a validator'
+      - 'Unexpected issue while reading parameters file'
       - 'Ignored a non-YAML file'
       - 'restapi.server_tokens is set'
       - 'Failed to parse thread_'
       - 'Failed to parse restapi.thread_'
     examples:
       - {line: '2025-08-10 21:57:43,740 WARNING: Removing invalid parameter `foo` from postgresql.parameters'}
+      - {line: '2025-08-10 21:57:43,740 WARNING: max_connections setting is missing from pg_controldata output'}
   - id: cache_not_saved
     meaning: Patroni could not write its copy of the cluster's configuration into the data directory; the last line of the traceback says why.
     versions: "all (>=1.6)"
@@ -4095,6 +4192,26 @@ messages:
       - {line: '2025-08-10 21:57:43,740 ERROR: <Unavailable error: ''etcdserver: request timed out'', code: 14>', fields: {error: 'etcdserver: request timed out', code: "14"}}
 
   # What is left
+  - id: etcd_traceback
+    meaning: A request from Patroni to etcd failed; a traceback follows.
+    versions: "all (>=1.6)"
+    origin: patroni/dcs/etcd.py
+    # The message is empty.
+    pattern: '$'
+    levels: [ERROR]
+    examples:
+      - {line: '2025-08-10 21:57:43,740 ERROR: '}
+    near_misses:
+      - '2025-08-10 21:57:43,740 ERROR: something new'
+  - id: raft_diverged
+    meaning: Patroni's built-in Raft dropped entries that it had already applied, so this member's view of the cluster may differ from the others'.
+    versions: "pysyncobj"
+    origin: pysyncobj/syncobj.py
+    pattern: '(?<error>truncating already-applied log entries) from index '
+    event: fault.other
+    set: {store: raft}
+    examples:
+      - {line: '2025-08-10 21:57:43,740 CRITICAL: truncating already-applied log entries from index 810 (last applied: 812) - state machine may have diverged from other cluster members', fields: {error: 'truncating already-applied log entries', store: raft}}
   - id: debug
     meaning: This is a debug message from Patroni.
     versions: "all"
