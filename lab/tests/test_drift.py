@@ -133,6 +133,6 @@ class Patterns(unittest.TestCase):
 class Scenarios(unittest.TestCase):
     def test_unknown_lines_are_grouped_by_shape(self):
         unknown = "unrecognised message of patroni (plain)"
-        answers = {"09:01 once": unknown, "09:02 pg1 at 0/3A0": unknown, "09:13 pg2 at 0/4F000": unknown, "09:14 known": "patroni.known",
+        answers = {"09:01 once": "unrecognised", "09:02 pg1 at 0/3A0": unknown, "09:13 pg2 at 0/4F000": unknown, "09:14 known": "patroni.known",
                    "  a frame of a traceback": "unrecognised"}
         self.assertEqual(drift.unrecognised(list(answers), answers), [(2, "09:02 pg1 at 0/3A0"), (1, "09:01 once")])
