@@ -1368,7 +1368,7 @@ troubles:
     breaks: agent
     advice: Correct username and password in the etcd3 section of patroni.yml, test them with `etcdctl --user NAME get --prefix /NAMESPACE/SCOPE/`, and start Patroni again.
   - id: etcd_password_wrong
-    messages: [etcd_error, etcd_error_raised, etcd_machines_failed, etcd_watch, store_get_cluster, store_exception]
+    messages: [etcd_error, etcd_error_raised, etcd_machines_failed, etcd_watch, store_get_cluster, store_exception, etcd_traceback]
     signs: ['invalid user ID or password']
     breaks: dcs
     says: etcd rejects Patroni's user name or password.
@@ -1423,21 +1423,21 @@ troubles:
     advice: Set cert and key in the etcd3 (or etcd) section of patroni.yml to an unexpired certificate for clientAuth that is signed by the CA in etcd's trusted-ca-file.
     example: '2025-08-10 21:57:43,740 ERROR: Failed to get list of machines from https://etcd1:2379/v3: SSLError(1, ''[SSL: SSLV3_ALERT_BAD_CERTIFICATE] sslv3 alert bad certificate (_ssl.c:2580)'')'
   - id: etcd_leaderless
-    messages: [etcd_error, etcd_error_raised, etcd_request_failed, etcd_machines_failed, etcd_watch, retry_exception, store_get_cluster, store_exception]
+    messages: [etcd_error, etcd_error_raised, etcd_request_failed, etcd_machines_failed, etcd_watch, retry_exception, store_get_cluster, store_exception, etcd_traceback]
     signs: ['etcdserver: no leader | etcdserver: leader changed | EtcdLeaderElectionInProgress']
     rank: symptom
     says: The etcd member that Patroni queried has no leader, or has just got a new one.
     advice: Run `etcdctl endpoint status --endpoints=ALL_URLS`. If there is no leader, start or reconnect etcd members until they are a majority; if leaders keep changing, look in etcd's log for a slow disk or network.
     example: '2025-08-10 21:57:43,740 ERROR: <Unavailable error: ''etcdserver: no leader'', code: 14>'
   - id: etcd_slow
-    messages: [etcd_error, etcd_error_raised, etcd_request_failed, retry_exception, store_get_cluster, store_exception]
+    messages: [etcd_error, etcd_error_raised, etcd_request_failed, retry_exception, store_get_cluster, store_exception, etcd_traceback]
     signs: ['etcdserver: request timed out | etcdserver: too many requests']
     rank: symptom
     says: 'etcd could not commit a request in time: it is overloaded or has lost its quorum.'
     advice: Check the quorum with `etcdctl endpoint health --endpoints=ALL_URLS`, and look in etcd's log for "slow fdatasync" or "took too long". If those appear, give etcd a fast disk that PostgreSQL does not share.
     example: '2025-08-10 21:57:43,740 ERROR: <Unavailable error: ''etcdserver: request timed out'', code: 14>'
   - id: etcd_all_failed
-    messages: [retry_deadline, retry_exception, store_get_cluster, store_exception]
+    messages: [retry_deadline, retry_exception, store_get_cluster, store_exception, etcd_traceback]
     signs: ['No more machines in the cluster | Etcd is not responding properly']
     rank: symptom
     breaks: dcs
