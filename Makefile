@@ -141,9 +141,9 @@ fuzz: setup      ## attack scanner, framing and records with libFuzzer and Addre
 
 ## Break a cluster
 
-lab: build       ## run the cluster in network namespaces and print its log as compose does (root; PATRONI=4.0.5); Ctrl-C ends it
-	lab/lab install --patroni $(or $(PATRONI),4.0.5) --tools
-	lab/lab up --patroni $(or $(PATRONI),4.0.5)
+lab: build       ## run the cluster in network namespaces and print its log as compose does (root; PATRONI=5.0.0); Ctrl-C ends it
+	lab/lab install --patroni $(or $(PATRONI),5.0.0) --tools
+	lab/lab up --patroni $(or $(PATRONI),5.0.0)
 
 chaos: build     ## play random faults on random stacks, four side by side, and compare with the observer (root; SEEDS='1 2 3 4', ONE_FAULT=1, EVERYDAY=1, SITE=1)
 	@scripts/setup chaos $(if $(SITE),sites)

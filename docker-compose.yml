@@ -23,12 +23,12 @@ x-etcd-environment: &etcd-environment
   ETCD_INITIAL_CLUSTER: etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380
 
 x-member: &member
-  image: failscope-lab/member:4.0.5
+  image: failscope-lab/member:5.0.0
   build:
     context: lab
     target: member
     args:
-      PATRONI_VERSION: 4.0.5
+      PATRONI_VERSION: 5.0.0
   stop_grace_period: 10s
   restart: "no"
   depends_on:

@@ -4,7 +4,7 @@ ENV DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8
 
 # Patroni over PostgreSQL. The package must not create a cluster of its own: Patroni does that.
 FROM base AS member
-ARG PATRONI_VERSION=4.0.5
+ARG PATRONI_VERSION=5.0.0
 RUN mkdir -p /etc/postgresql-common \
     && echo "create_main_cluster = false" > /etc/postgresql-common/createcluster.conf \
     && apt-get update \

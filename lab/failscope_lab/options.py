@@ -7,7 +7,7 @@ class Options:
     """One cluster. Every field has the value of docker-compose.yml as its default."""
 
     name: str = "lab"
-    patroni: str = "4.0.5"
+    patroni: str = "5.0.0"
     postgres: str = "15"
     etcd: str = "3.4"
     scope: str = "demo"

@@ -1,6 +1,6 @@
 # A stack unlike the lab's: one etcd, members that start as root, three names for each, and PostgreSQL's log in files.
 x-member: &member
-  image: failscope-lab/member:4.0.5
+  image: failscope-lab/member:5.0.0
   user: root
   command: ["sh", "-c", "exec setpriv --reuid postgres --regid postgres --init-groups patroni /srv/ha/node.yml"]
   volumes: ["./node.yml:/srv/ha/node.yml:ro", "/var/lib/postgresql"]
