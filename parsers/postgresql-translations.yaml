@@ -1,7 +1,7 @@
 # PostgreSQL's key messages where lc_messages is German, Russian, French, Spanish, Italian, Japanese or Chinese.
 #
 # The heads and level words are in postgresql.yaml. The translations are those of the server's message catalogues
-# (src/backend/po/*.po of release 15; the messages are older, and most of the translations too).
+# (src/backend/po/*.po of releases 15 and 19; the messages are older, and most of the translations too).
 component: postgresql
 name: PostgreSQL
 role: server
@@ -229,12 +229,13 @@ messages:
     meaning: The standby cannot connect to its upstream.
     versions: '13-18'
     origin: src/backend/po/de.po
-    pattern: 'konnte nicht mit dem Primärserver verbinden: (?:Verbindung zum Server auf »(?<host>.{1,200}?)« \((?<address>[^)]+)\), Port (?<port>\d+) fehlgeschlagen: )?(?<error>.+)'
+    pattern: '(?:konnte nicht mit dem Primärserver verbinden|Streaming-Replication-Receiver ».{1,200}?« konnte nicht mit dem Primärserver verbinden): (?:Verbindung zum Server auf »(?<host>.{1,200}?)« \((?<address>[^)]+)\), Port (?<port>\d+) fehlgeschlagen: )?(?<error>.+)'
     event: replication.connect_failed
     set: {reason: other}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  konnte nicht mit dem Primärserver verbinden: connection refused', fields: {error: 'connection refused', reason: 'other'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  konnte nicht mit dem Primärserver verbinden: Verbindung zum Server auf »pg1« (10.0.0.1), Port 5432 fehlgeschlagen: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  Streaming-Replication-Receiver »pg2« konnte nicht mit dem Primärserver verbinden: Verbindung zum Server auf »pg1« (10.0.0.1), Port 5432 fehlgeschlagen: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
   - id: receiver_stopped_de
     meaning: The standby stopped its WAL receiver because of a promotion, a shutdown or a change of upstream.
     versions: '13-18'
@@ -336,11 +337,12 @@ messages:
     meaning: All connections for ordinary clients are in use; new ones are turned away.
     versions: '13-18'
     origin: src/backend/po/de.po
-    pattern: 'die verbleibenden Verbindungen sind für Superuser auf Nicht-Replikationsverbindungen reserviert$'
+    pattern: '(?:die verbleibenden Verbindungen sind für Superuser auf Nicht-Replikationsverbindungen reserviert$|die verbleibenden Verbindungen sind für Rollen mit )'
     event: fault.connections_exhausted
     set: {reason: reserved}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  die verbleibenden Verbindungen sind für Superuser auf Nicht-Replikationsverbindungen reserviert', fields: {reason: 'reserved'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  die verbleibenden Verbindungen sind für Rollen mit dem SUPERUSER-Attribut reserviert', fields: {reason: 'reserved'}}
   - id: password_failed_de
     meaning: A login failed because the password was wrong.
     versions: '13-18'
@@ -354,11 +356,12 @@ messages:
     meaning: PostgreSQL cannot start because the WAL with its last checkpoint is missing or damaged.
     versions: '13-18'
     origin: src/backend/po/de.po
-    pattern: 'konnte keinen gültigen Checkpoint-Datensatz finden$'
+    pattern: '(?:konnte keinen gültigen Checkpoint-Datensatz finden$|konnte keinen gültigen Checkpoint-Datensatz bei [0-9A-F]{1,8}/[0-9A-F]{1,8} finden$)'
     event: server.start_failed
     set: {reason: checkpoint}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  konnte keinen gültigen Checkpoint-Datensatz finden', fields: {reason: 'checkpoint'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  konnte keinen gültigen Checkpoint-Datensatz bei 0/04015EB0 finden', fields: {reason: 'checkpoint'}}
   - id: fetching_history_de
     meaning: The standby fetches the history of a timeline.
     versions: '13-18'
@@ -545,10 +548,11 @@ messages:
     meaning: The standby started streaming WAL from its upstream.
     versions: '13-18'
     origin: src/backend/po/ru.po
-    pattern: 'начало передачи журнала с главного сервера, с позиции (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) на линии времени (?<timeline>\d+)$'
+    pattern: 'начало передачи (?:журнала|WAL) с главного сервера, с позиции (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) на линии времени (?<timeline>\d+)$'
     event: replication.streaming
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] СООБЩЕНИЕ:  начало передачи журнала с главного сервера, с позиции 0/4015EB0 на линии времени 2', fields: {lsn: '0/4015EB0', timeline: '2'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] СООБЩЕНИЕ:  начало передачи WAL с главного сервера, с позиции 0/04015EB0 на линии времени 2', fields: {lsn: '0/04015EB0', timeline: '2'}}
   - id: replication_terminated_ru
     meaning: 'The upstream ended replication cleanly: it is shutting down, or its timeline ended.'
     versions: '13-18'
@@ -588,12 +592,13 @@ messages:
     meaning: The standby cannot connect to its upstream.
     versions: '13-18'
     origin: src/backend/po/ru.po
-    pattern: 'не удалось подключиться к главному серверу: (?:подключиться к серверу "(?<host>.{1,200}?)" \((?<address>[^)]+)\), порту (?<port>\d+) не удалось: )?(?<error>.+)'
+    pattern: '(?:не удалось подключиться к главному серверу|приёмник потоковой репликации ".{1,200}?" не смог подключиться к главному серверу): (?:подключиться к серверу "(?<host>.{1,200}?)" \((?<address>[^)]+)\), порту (?<port>\d+) не удалось: )?(?<error>.+)'
     event: replication.connect_failed
     set: {reason: other}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ВАЖНО:  не удалось подключиться к главному серверу: connection refused', fields: {error: 'connection refused', reason: 'other'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] ВАЖНО:  не удалось подключиться к главному серверу: подключиться к серверу "pg1" (10.0.0.1), порту 5432 не удалось: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] ВАЖНО:  приёмник потоковой репликации "pg2" не смог подключиться к главному серверу: подключиться к серверу "pg1" (10.0.0.1), порту 5432 не удалось: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
   - id: receiver_stopped_ru
     meaning: The standby stopped its WAL receiver because of a promotion, a shutdown or a change of upstream.
     versions: '13-18'
@@ -695,11 +700,12 @@ messages:
     meaning: All connections for ordinary clients are in use; new ones are turned away.
     versions: '13-18'
     origin: src/backend/po/ru.po
-    pattern: 'оставшиеся слоты подключений зарезервированы для подключений суперпользователя \(не для репликации\)$'
+    pattern: '(?:оставшиеся слоты подключений зарезервированы для подключений суперпользователя \(не для репликации\)$|оставшиеся слоты подключений зарезервированы для подключений ролей )'
     event: fault.connections_exhausted
     set: {reason: reserved}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ВАЖНО:  оставшиеся слоты подключений зарезервированы для подключений суперпользователя (не для репликации)', fields: {reason: 'reserved'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] ВАЖНО:  оставшиеся слоты подключений зарезервированы для подключений ролей с атрибутом SUPERUSER', fields: {reason: 'reserved'}}
   - id: password_failed_ru
     meaning: A login failed because the password was wrong.
     versions: '13-18'
@@ -713,11 +719,12 @@ messages:
     meaning: PostgreSQL cannot start because the WAL with its last checkpoint is missing or damaged.
     versions: '13-18'
     origin: src/backend/po/ru.po
-    pattern: 'не удалось считать правильную запись контрольной точки$'
+    pattern: '(?:не удалось считать правильную запись контрольной точки$|не удалось найти корректную запись контрольной точки в [0-9A-F]{1,8}/[0-9A-F]{1,8}$)'
     event: server.start_failed
     set: {reason: checkpoint}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] СООБЩЕНИЕ:  не удалось считать правильную запись контрольной точки', fields: {reason: 'checkpoint'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] СООБЩЕНИЕ:  не удалось найти корректную запись контрольной точки в 0/04015EB0', fields: {reason: 'checkpoint'}}
   - id: startup_process_exited_ru
     meaning: The process that replays WAL exited with an error; an earlier FATAL line usually gives the reason.
     versions: '13-18'
@@ -1321,12 +1328,13 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: The standby cannot connect to its upstream.
     versions: '13-18'
     origin: src/backend/po/es.po
-    pattern: 'no se pudo conectar al servidor primario: (?:falló la conexión al servidor en «(?<host>.{1,200}?)» \((?<address>[^)]+)\), puerto (?<port>\d+): )?(?<error>.+)'
+    pattern: '(?:no se pudo conectar al servidor primario|el receptor de replicación “streaming” «.{1,200}?» no se pudo conectar al servidor primario): (?:falló la conexión al servidor en «(?<host>.{1,200}?)» \((?<address>[^)]+)\), puerto (?<port>\d+): )?(?<error>.+)'
     event: replication.connect_failed
     set: {reason: other}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  no se pudo conectar al servidor primario: connection refused', fields: {error: 'connection refused', reason: 'other'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  no se pudo conectar al servidor primario: falló la conexión al servidor en «pg1» (10.0.0.1), puerto 5432: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  el receptor de replicación “streaming” «pg2» no se pudo conectar al servidor primario: falló la conexión al servidor en «pg1» (10.0.0.1), puerto 5432: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
   - id: receiver_stopped_es
     meaning: The standby stopped its WAL receiver because of a promotion, a shutdown or a change of upstream.
     versions: '13-18'
@@ -1428,11 +1436,12 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: All connections for ordinary clients are in use; new ones are turned away.
     versions: '13-18'
     origin: src/backend/po/es.po
-    pattern: 'las conexiones restantes están reservadas a superusuarios y no de replicación$'
+    pattern: '(?:las conexiones restantes están reservadas a superusuarios y no de replicación$|las conexiones restantes están reservadas a roles con )'
     event: fault.connections_exhausted
     set: {reason: reserved}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  las conexiones restantes están reservadas a superusuarios y no de replicación', fields: {reason: 'reserved'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  las conexiones restantes están reservadas a roles con el atributo SUPERUSER', fields: {reason: 'reserved'}}
   - id: password_failed_es
     meaning: A login failed because the password was wrong.
     versions: '13-18'
@@ -1464,118 +1473,132 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: The upstream has already removed WAL that this server needs.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'ricezione dati dallo stream WAL fallita: ERRORE:  il segmento WAL richiesto (?<segment>[0-9A-F]{24}) è stato già rimosso$'
+    pattern: '(?:ricezione dati dallo stream WAL fallita|non è stato possibile ricevere dati dal flusso WAL): ERRORE:  il segmento WAL richiesto (?<segment>[0-9A-F]{24}) è (?:stato già|già stato) rimosso$'
     event: replication.wal_missing
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  ricezione dati dallo stream WAL fallita: ERRORE:  il segmento WAL richiesto 000000010000000000000003 è stato già rimosso', fields: {segment: '000000010000000000000003'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  non è stato possibile ricevere dati dal flusso WAL: ERRORE:  il segmento WAL richiesto 000000010000000000000003 è già stato rimosso', fields: {segment: '000000010000000000000003'}}
   - id: ready_it
     meaning: PostgreSQL now accepts writes, after a start as primary, a crash recovery or a promotion.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il database è pronto ad accettare connessioni$'
+    pattern: 'il (?:sistema )?database è pronto ad accettare connessioni$'
     event: server.ready
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il database è pronto ad accettare connessioni', fields: {}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il sistema database è pronto ad accettare connessioni', fields: {}}
   - id: ready_read_only_it
     meaning: The standby accepts read-only clients.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il sistema di database è pronto per accettare connessioni di sola lettura$'
+    pattern: 'il sistema (?:di database è pronto per accettare connessioni di|database è pronto ad accettare connessioni in) sola lettura$'
     event: server.ready_read_only
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il sistema di database è pronto per accettare connessioni di sola lettura', fields: {}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il sistema database è pronto ad accettare connessioni in sola lettura', fields: {}}
   - id: not_yet_consistent_it
     meaning: A client was turned away because the standby has not reached a consistent state yet.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il sistema di database non accetta ancora connessioni$'
+    pattern: 'il sistema (?:di database non accetta ancora|database non sta ancora accettando) connessioni$'
     event: server.refused_session
     set: {reason: not_accepting}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  il sistema di database non accetta ancora connessioni', fields: {reason: 'not_accepting'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  il sistema database non sta ancora accettando connessioni', fields: {reason: 'not_accepting'}}
   - id: promote_request_it
     meaning: PostgreSQL received the request to promote.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'richiesta di promozione ricevuta$'
+    pattern: '(?:richiesta di promozione ricevuta|ricevuta richiesta di promozione)$'
     event: promotion.requested
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  richiesta di promozione ricevuta', fields: {}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  ricevuta richiesta di promozione', fields: {}}
   - id: new_timeline_it
     meaning: PostgreSQL chose a new timeline for its promotion.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'l''ID della nuova timeline selezionata è (?<timeline>\d+)$'
+    pattern: '(?:l''ID della nuova timeline selezionata è|selezionato nuovo ID di timeline:) (?<timeline>\d+)$'
     event: timeline.selected
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  l''ID della nuova timeline selezionata è 2', fields: {timeline: '2'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  selezionato nuovo ID di timeline: 2', fields: {timeline: '2'}}
   - id: redo_starts_it
     meaning: Replay of WAL begins.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il redo inizia in (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})$'
+    pattern: 'il redo inizia (?:in|a) (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})$'
     event: recovery.started
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il redo inizia in 0/4015EB0', fields: {lsn: '0/4015EB0'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il redo inizia a 0/04015EB0', fields: {lsn: '0/04015EB0'}}
   - id: consistent_it
     meaning: Recovery has reached a consistent state.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'è stato raggiunto uno stato di ripristino consistente a (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})$'
+    pattern: '(?:è stato raggiunto uno stato di ripristino consistente|stato di recovery consistente raggiunto) a (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})$'
     event: recovery.consistent
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  è stato raggiunto uno stato di ripristino consistente a 0/4015EB0', fields: {lsn: '0/4015EB0'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  stato di recovery consistente raggiunto a 0/04015EB0', fields: {lsn: '0/04015EB0'}}
   - id: redo_done_it
     meaning: WAL replay has finished, at the end of crash recovery or as part of a promotion.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'ripetizione eseguita con utilizzo del sistema (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
+    pattern: '(?:ripetizione eseguita con utilizzo del sistema|redo completato a) (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})'
     event: recovery.redo_done
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  ripetizione eseguita con utilizzo del sistema 0/4015EB0: CPU: user: 0.00 s, system: 0.00 s, elapsed: 22.10 s', fields: {lsn: '0/4015EB0'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  redo completato a 0/04015EB0 utilizzo di sistema: CPU: user: 0.00 s, system: 0.00 s, elapsed: 22.10 s', fields: {lsn: '0/04015EB0'}}
   - id: last_completed_it
     meaning: This is the commit time of the last transaction that was replayed; later commits are not on this server.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'l''ultima transazione è stata completata all''orario di log (?<time>[0-9A-Za-z:.+/ -]{8,64}?)$'
+    pattern: 'l''ultima transazione (?:è stata completata all''orario|completata era al tempo) di log (?<time>[0-9A-Za-z:.+/ -]{8,64}?)$'
     event: recovery.last_transaction
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  l''ultima transazione è stata completata all''orario di log 2025-08-10 21:57:22.104+00', fields: {time: '2025-08-10 21:57:22.104+00'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  l''ultima transazione completata era al tempo di log 2025-08-10 21:57:22.104+00', fields: {time: '2025-08-10 21:57:22.104+00'}}
   - id: archive_recovery_complete_it
     meaning: Recovery is complete, and PostgreSQL is becoming a primary.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il ripristino dell''archivio è stato completato$'
+    pattern: '(?:il ripristino dell''archivio è stato|recovery da archivio) completato$'
     event: recovery.completed
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il ripristino dell''archivio è stato completato', fields: {}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  recovery da archivio completato', fields: {}}
   - id: smart_shutdown_it
     meaning: PostgreSQL was told to shut down once all clients have disconnected.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'richiesta di arresto smart ricevuta$'
+    pattern: '(?:richiesta di arresto smart ricevuta|ricevuta richiesta di arresto smart)$'
     event: server.shutdown_requested
     set: {mode: smart}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  richiesta di arresto smart ricevuta', fields: {mode: 'smart'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  ricevuta richiesta di arresto smart', fields: {mode: 'smart'}}
   - id: fast_shutdown_it
     meaning: PostgreSQL was told to end all sessions and shut down cleanly, as in a switchover, restart, demotion or container stop.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'richiesta di arresto fast ricevuta$'
+    pattern: '(?:richiesta di arresto fast ricevuta|ricevuta richiesta di arresto fast)$'
     event: server.shutdown_requested
     set: {mode: fast}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  richiesta di arresto fast ricevuta', fields: {mode: 'fast'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  ricevuta richiesta di arresto fast', fields: {mode: 'fast'}}
   - id: immediate_shutdown_it
     meaning: PostgreSQL was told to stop immediately, without a checkpoint; its next start needs crash recovery.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'richiesta di arresto immediate ricevuta$'
+    pattern: '(?:richiesta di arresto immediate ricevuta|ricevuta richiesta di arresto immediato)$'
     event: server.shutdown_requested
     set: {mode: immediate}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  richiesta di arresto immediate ricevuta', fields: {mode: 'immediate'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  ricevuta richiesta di arresto immediato', fields: {mode: 'immediate'}}
   - id: shutting_down_it
     meaning: The shutdown checkpoint is being written.
     versions: '13-18'
@@ -1588,59 +1611,66 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: PostgreSQL has shut down.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il database è stato arrestato$'
+    pattern: 'il (?:database è stato|sistema database è) arrestato$'
     event: server.shut_down
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il database è stato arrestato', fields: {}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il sistema database è arrestato', fields: {}}
   - id: was_shut_down_it
     meaning: PostgreSQL is starting; it was last shut down cleanly as a primary.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il database è stato arrestato alle (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
+    pattern: 'il (?:sistema )?database è stato arrestato (?:alle|il) (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
     event: server.was_shut_down
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il database è stato arrestato alle 2025-08-10 21:57:22 UTC', fields: {time: '2025-08-10 21:57:22 UTC'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il sistema database è stato arrestato il 2025-08-10 21:57:22 UTC', fields: {time: '2025-08-10 21:57:22 UTC'}}
   - id: was_shut_down_in_recovery_it
     meaning: PostgreSQL is starting; it was last shut down cleanly as a standby.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il database è stato arrestato durante il ripristino alle (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
+    pattern: 'il (?:sistema )?database è stato arrestato durante il (?:ripristino alle|recovery il) (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
     event: server.was_shut_down
     set: {role: replica}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il database è stato arrestato durante il ripristino alle 2025-08-10 21:57:22 UTC', fields: {time: '2025-08-10 21:57:22 UTC', role: 'replica'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il sistema database è stato arrestato durante il recovery il 2025-08-10 21:57:22 UTC', fields: {time: '2025-08-10 21:57:22 UTC', role: 'replica'}}
   - id: was_interrupted_it
     meaning: PostgreSQL is starting after a crash or kill, or from a base backup. The time shown is that of the last checkpoint, not of the crash.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il database è stato interrotto; l''ultimo segno di vita risale alle (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
+    pattern: 'il (?:sistema )?database è stato interrotto; (?:l''ultimo segno di vita risale alle|ultimo funzionamento noto il) (?<time>[0-9A-Za-z:.+/ -]{8,64})$'
     event: server.was_interrupted
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il database è stato interrotto; l''ultimo segno di vita risale alle 2025-08-10 21:57:22 UTC', fields: {time: '2025-08-10 21:57:22 UTC'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il sistema database è stato interrotto; ultimo funzionamento noto il 2025-08-10 21:57:22 UTC', fields: {time: '2025-08-10 21:57:22 UTC'}}
   - id: crash_recovery_it
     meaning: PostgreSQL was not shut down cleanly and is running crash recovery.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il database non è stato arrestato correttamente; ripristino automatico in corso$'
+    pattern: 'il (?:sistema )?database non è stato arrestato correttamente; (?:ripristino|recovery) automatico in corso$'
     event: server.crash_recovery
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il database non è stato arrestato correttamente; ripristino automatico in corso', fields: {}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  il sistema database non è stato arrestato correttamente; recovery automatico in corso', fields: {}}
   - id: standby_mode_it
     meaning: PostgreSQL is starting as a standby.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'inizio modalità standby$'
+    pattern: '(?:inizio|ingresso in) modalità standby$'
     event: recovery.standby_entered
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  inizio modalità standby', fields: {}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  ingresso in modalità standby', fields: {}}
   - id: started_streaming_it
     meaning: The standby started streaming WAL from its upstream.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'streaming WAL avviato dal primario a (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) sulla timeline (?<timeline>\d+)$'
+    pattern: '(?:streaming WAL avviato|avviato lo streaming del WAL) dal primario a (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8}) sulla timeline (?<timeline>\d+)$'
     event: replication.streaming
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  streaming WAL avviato dal primario a 0/4015EB0 sulla timeline 2', fields: {lsn: '0/4015EB0', timeline: '2'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  avviato lo streaming del WAL dal primario a 0/04015EB0 sulla timeline 2', fields: {lsn: '0/04015EB0', timeline: '2'}}
   - id: replication_terminated_it
     meaning: 'The upstream ended replication cleanly: it is shutting down, or its timeline ended.'
     versions: '13-18'
@@ -1653,145 +1683,161 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: The standby's connection to the primary broke.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'ricezione dati dallo stream WAL fallita: (?<error>.+)'
+    pattern: '(?:ricezione dati dallo stream WAL fallita|non è stato possibile ricevere dati dal flusso WAL): (?<error>.+)'
     event: replication.broken
     set: {reason: other}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  ricezione dati dallo stream WAL fallita: something else', fields: {error: 'something else', reason: 'other'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  non è stato possibile ricevere dati dal flusso WAL: something else', fields: {error: 'something else', reason: 'other'}}
   - id: forked_before_recovery_point_it
     meaning: This node has WAL that the new primary lacks, so it has diverged and cannot follow the new timeline.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'la nuova timeline (?<timeline>\d+) si è staccata dalla timeline attuale (?<old_timeline>\d+) prima del punto di recupero corrente (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})$'
+    pattern: 'la nuova timeline (?<timeline>\d+) si è (?:staccata dalla timeline attuale|diramata dalla timeline corrente) (?<old_timeline>\d+) (?:prima del punto di recupero|del sistema database prima del punto di recovery) corrente (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})$'
     event: timeline.diverged
     set: {reason: forked_before}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  la nuova timeline 2 si è staccata dalla timeline attuale 1 prima del punto di recupero corrente 0/4015EB0', fields: {timeline: '2', old_timeline: '1', lsn: '0/4015EB0', reason: 'forked_before'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  la nuova timeline 2 si è diramata dalla timeline corrente 1 del sistema database prima del punto di recovery corrente 0/04015EB0', fields: {timeline: '2', old_timeline: '1', lsn: '0/04015EB0', reason: 'forked_before'}}
   - id: not_child_it
     meaning: This node's WAL has diverged from the requested timeline, so the node cannot follow it.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'la timeline richiesta (?<timeline>\d+) non è figlia della storia di questo server$'
+    pattern: 'la timeline richiesta (?<timeline>\d+) non è (?:figlia della storia|una discendente della cronologia) di questo server$'
     event: timeline.diverged
     set: {reason: not_child}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  la timeline richiesta 2 non è figlia della storia di questo server', fields: {timeline: '2', reason: 'not_child'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  la timeline richiesta 2 non è una discendente della cronologia di questo server', fields: {timeline: '2', reason: 'not_child'}}
   - id: connect_failed_it
     meaning: The standby cannot connect to its upstream.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'connessione al server primario fallita: (?:connessione al server su "(?<host>.{1,200}?)" \((?<address>[^)]+)\), porta (?<port>\d+) non riuscita: )?(?<error>.+)'
+    pattern: '(?:connessione al server primario fallita|il ricevitore di replica in streaming "[^"]+" non è riuscito a connettersi al server primario): (?:connessione al server (?:su|all''indirizzo) "(?<host>.{1,200}?)" \((?<address>[^)]+)\), porta (?<port>\d+) (?:non riuscita|fallita): )?(?<error>.+)'
     event: replication.connect_failed
     set: {reason: other}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  connessione al server primario fallita: connection refused', fields: {error: 'connection refused', reason: 'other'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  connessione al server primario fallita: connessione al server su "pg1" (10.0.0.1), porta 5432 non riuscita: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  il ricevitore di replica in streaming "pg2" non è riuscito a connettersi al server primario: connessione al server all''indirizzo "pg1" (10.0.0.1), porta 5432 fallita: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
   - id: receiver_stopped_it
     meaning: The standby stopped its WAL receiver because of a promotion, a shutdown or a change of upstream.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'interruzione del processo walreceiver su comando dell''amministratore$'
+    pattern: '(?:interruzione|terminazione) del processo walreceiver (?:su comando|a causa di un comando) dell''amministratore$'
     event: replication.receiver_stopped
     set: {reason: admin}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  interruzione del processo walreceiver su comando dell''amministratore', fields: {reason: 'admin'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  terminazione del processo walreceiver a causa di un comando dell''amministratore', fields: {reason: 'admin'}}
   - id: receiver_timeout_it
     meaning: 'The standby heard nothing from its upstream for wal_receiver_timeout: the network or the upstream is not responding.'
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'walreceiver terminato a causa di timeout$'
+    pattern: '(?:walreceiver terminato|terminazione di walreceiver) a causa di timeout$'
     event: replication.receiver_stopped
     set: {reason: timeout}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  walreceiver terminato a causa di timeout', fields: {reason: 'timeout'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  terminazione di walreceiver a causa di timeout', fields: {reason: 'timeout'}}
   - id: sender_timeout_it
     meaning: A standby did not answer for wal_sender_timeout.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'interruzione del processo walsender a causa di timeout di replica$'
+    pattern: '(?:interruzione|terminazione) del processo walsender a causa di timeout di replica$'
     event: replication.sender_stopped
     set: {reason: timeout}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  interruzione del processo walsender a causa di timeout di replica', fields: {reason: 'timeout'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  terminazione del processo walsender a causa di timeout di replica', fields: {reason: 'timeout'}}
   - id: session_admin_it
     meaning: This session was ended by a fast shutdown or by pg_terminate_backend.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'interruzione della connessione su comando dell''amministratore$'
+    pattern: '(?:interruzione|terminazione) della connessione (?:su comando|a causa di un comando) dell''amministratore$'
     event: server.ended_session
     set: {reason: admin}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  interruzione della connessione su comando dell''amministratore', fields: {reason: 'admin'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  terminazione della connessione a causa di un comando dell''amministratore', fields: {reason: 'admin'}}
   - id: session_crash_it
     meaning: PostgreSQL ended this session because another of its processes crashed.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'la connessione è stata terminata a causa del crash di un altro processo del server$'
+    pattern: '(?:la connessione è stata terminata|terminazione della connessione) a causa del crash di un altro processo (?:del )?server$'
     event: server.ended_session
     set: {reason: crash}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  la connessione è stata terminata a causa del crash di un altro processo del server', fields: {reason: 'crash'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  terminazione della connessione a causa del crash di un altro processo server', fields: {reason: 'crash'}}
   - id: terminating_others_it
     meaning: PostgreSQL is ending all sessions because one of its processes crashed.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'interruzione di tutti gli altri processi attivi del server$'
+    pattern: '(?:interruzione di tutti gli altri processi attivi del server|terminazione di eventuali altri processi server attivi)$'
     event: server.resetting_sessions
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  interruzione di tutti gli altri processi attivi del server', fields: {}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  terminazione di eventuali altri processi server attivi', fields: {}}
   - id: reinitializing_it
     meaning: PostgreSQL is restarting itself after one of its processes crashed; crash recovery follows.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'tutti i processi server sono terminati; re-inizializzazione$'
+    pattern: 'tutti i processi server sono terminati; re-?inizializzazione$'
     event: server.reinitializing
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  tutti i processi server sono terminati; re-inizializzazione', fields: {}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  tutti i processi server sono terminati; reinizializzazione', fields: {}}
   - id: starting_up_it
     meaning: A client was turned away because PostgreSQL is still starting or recovering.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il database si sta avviando$'
+    pattern: 'il (?:sistema )?database si sta avviando$'
     event: server.refused_session
     set: {reason: starting_up}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  il database si sta avviando', fields: {reason: 'starting_up'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  il sistema database si sta avviando', fields: {reason: 'starting_up'}}
   - id: system_shutting_down_it
     meaning: A client was turned away because PostgreSQL is shutting down.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il database si sta spegnendo$'
+    pattern: 'il (?:sistema )?database si sta (?:spegnendo|arrestando)$'
     event: server.refused_session
     set: {reason: shutting_down}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  il database si sta spegnendo', fields: {reason: 'shutting_down'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  il sistema database si sta arrestando', fields: {reason: 'shutting_down'}}
   - id: in_recovery_mode_it
     meaning: A client was turned away because PostgreSQL is recovering from a crash.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il database è in modalità di ripristino$'
+    pattern: 'il (?:sistema )?database è in modalità (?:di ripristino|recovery)$'
     event: server.refused_session
     set: {reason: recovery}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  il database è in modalità di ripristino', fields: {reason: 'recovery'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  il sistema database è in modalità recovery', fields: {reason: 'recovery'}}
   - id: too_many_clients_it
     meaning: All connections are in use (max_connections); new clients are turned away.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'spiacente, troppi client già connessi$'
+    pattern: 'spiacent[ei], troppi client già connessi$'
     event: fault.connections_exhausted
     set: {reason: clients}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  spiacente, troppi client già connessi', fields: {reason: 'clients'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  spiacenti, troppi client già connessi', fields: {reason: 'clients'}}
   - id: slots_reserved_it
     meaning: All connections for ordinary clients are in use; new ones are turned away.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'i rimanenti slot di connessione sono riservati a connessioni di superutenti non di replica$'
+    pattern: '(?:i rimanenti slot di connessione sono riservati a connessioni di superutenti non di replica$|gli slot di connessione rimanenti sono riservati per i ruoli con )'
     event: fault.connections_exhausted
     set: {reason: reserved}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  i rimanenti slot di connessione sono riservati a connessioni di superutenti non di replica', fields: {reason: 'reserved'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATALE:  gli slot di connessione rimanenti sono riservati per i ruoli con l''attributo SUPERUSER', fields: {reason: 'reserved'}}
   - id: password_failed_it
     meaning: A login failed because the password was wrong.
     versions: '13-18'
@@ -1805,19 +1851,21 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: PostgreSQL cannot start because the WAL with its last checkpoint is missing or damaged.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'localizzazione di un record di checkpoint valido fallita$'
+    pattern: '(?:localizzazione di un record di checkpoint valido fallita$|non è stato possibile localizzare un record di checkpoint valido a [0-9A-F]{1,8}/[0-9A-F]{1,8}$)'
     event: server.start_failed
     set: {reason: checkpoint}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  localizzazione di un record di checkpoint valido fallita', fields: {reason: 'checkpoint'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  non è stato possibile localizzare un record di checkpoint valido a 0/04015EB0', fields: {reason: 'checkpoint'}}
   - id: fetching_history_it
     meaning: The standby fetches the history of a timeline.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'recupero del file di storia della timeline (?<timeline>\d+) dal server primario$'
+    pattern: 'recupero del file di (?:storia della|cronologia timeline per la) timeline (?<timeline>\d+) dal server primario$'
     event: timeline.fetching
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  recupero del file di storia della timeline 2 dal server primario', fields: {timeline: '2'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  recupero del file di cronologia timeline per la timeline 2 dal server primario', fields: {timeline: '2'}}
   # Japanese
   - id: stream_wal_removed_ja
     meaning: The upstream has already removed WAL that this server needs.
@@ -1997,10 +2045,11 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: The standby started streaming WAL from its upstream.
     versions: '13-18'
     origin: src/backend/po/ja.po
-    pattern: 'プライマリのタイムライン(?<timeline>\d+)の (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})からでWALストリーミングを始めます$'
+    pattern: 'プライマリのタイムライン(?<timeline>\d+)の (?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})からでWALストリーミングを(?:始めます|開始します)$'
     event: replication.streaming
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  プライマリのタイムライン2の 0/4015EB0からでWALストリーミングを始めます', fields: {timeline: '2', lsn: '0/4015EB0'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  プライマリのタイムライン2の 0/04015EB0からでWALストリーミングを開始します', fields: {timeline: '2', lsn: '0/04015EB0'}}
   - id: replication_terminated_ja
     meaning: 'The upstream ended replication cleanly: it is shutting down, or its timeline ended.'
     versions: '13-18'
@@ -2040,12 +2089,13 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: The standby cannot connect to its upstream.
     versions: '13-18'
     origin: src/backend/po/ja.po
-    pattern: 'プライマリサーバーへの接続ができませんでした: (?:"(?<host>.{1,200}?)"\((?<address>[^)]+)\)、ポート(?<port>\d+)のサーバーへの接続に失敗しました: )?(?<error>.+)'
+    pattern: '(?:プライマリサーバーへの接続ができませんでした|ストリーミングレプリケーション・レシーバー".{1,200}?"はプライマリ・サーバーに接続できませんでした): (?:"(?<host>.{1,200}?)"\((?<address>[^)]+)\)、ポート(?<port>\d+)のサーバーへの接続に失敗しました: )?(?<error>.+)'
     event: replication.connect_failed
     set: {reason: other}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  プライマリサーバーへの接続ができませんでした: connection refused', fields: {error: 'connection refused', reason: 'other'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  プライマリサーバーへの接続ができませんでした: "pg1"(10.0.0.1)、ポート5432のサーバーへの接続に失敗しました: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  ストリーミングレプリケーション・レシーバー"pg2"はプライマリ・サーバーに接続できませんでした: "pg1"(10.0.0.1)、ポート5432のサーバーへの接続に失敗しました: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
   - id: receiver_stopped_ja
     meaning: The standby stopped its WAL receiver because of a promotion, a shutdown or a change of upstream.
     versions: '13-18'
@@ -2147,11 +2197,12 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: All connections for ordinary clients are in use; new ones are turned away.
     versions: '13-18'
     origin: src/backend/po/ja.po
-    pattern: '残りの接続スロットはレプリケーションユーザーではないスーパーユーザー用に予約されています$'
+    pattern: '(?:残りの接続スロットはレプリケーションユーザーではないスーパーユーザー用に予約されています$|残りの接続枠は.{1,200}ロールのために予約されています$)'
     event: fault.connections_exhausted
     set: {reason: reserved}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  残りの接続スロットはレプリケーションユーザーではないスーパーユーザー用に予約されています', fields: {reason: 'reserved'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] FATAL:  残りの接続枠はSUPERUSER属性を持つロールのために予約されています', fields: {reason: 'reserved'}}
   - id: password_failed_ja
     meaning: A login failed because the password was wrong.
     versions: '13-18'
@@ -2165,11 +2216,13 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: PostgreSQL cannot start because the WAL with its last checkpoint is missing or damaged.
     versions: '13-18'
     origin: src/backend/po/ja.po
-    pattern: '有効なチェックポイントが見つかりませんでした$'
+    pattern: '(?:有効なチェックポイントが見つかりませんでした$|[0-9A-F]{1,8}/[0-9A-F]{1,8}には有効なチェックポイントレコードがありませんでした$)'
+    contains: '有効なチェックポイント'
     event: server.start_failed
     set: {reason: checkpoint}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  有効なチェックポイントが見つかりませんでした', fields: {reason: 'checkpoint'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] LOG:  0/4015EB0には有効なチェックポイントレコードがありませんでした', fields: {reason: 'checkpoint'}}
   - id: fetching_history_ja
     meaning: The standby fetches the history of a timeline.
     versions: '13-18'
@@ -2420,13 +2473,14 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: The standby cannot connect to its upstream.
     versions: '13-18'
     origin: src/backend/po/zh_CN.po
-    pattern: '(?:无法连接到主库: |无法连接到主用服务器：)(?:连接到服务器 "(?<host>.{1,200}?)"（(?<address>[^)]+)）的端口 (?<port>\d+) 失败: )?(?<error>.+)'
+    pattern: '(?:流复制接收器 "[^"]+" 无法连接到主库: |无法连接到主库: |无法连接到主用服务器：)(?:连接到服务器 "(?<host>.{1,200}?)"（(?<address>[^)]+)）的端口 (?<port>\d+) 失败: )?(?<error>.+)'
     event: replication.connect_failed
     set: {reason: other}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] 致命错误:  无法连接到主库: connection refused', fields: {error: 'connection refused', reason: 'other'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] 致命错误:  无法连接到主库: 连接到服务器 "pg1"（10.0.0.1）的端口 5432 失败: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] 致命错误:  无法连接到主用服务器：connection refused', fields: {error: 'connection refused', reason: 'other'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] 致命错误:  流复制接收器 "pg2" 无法连接到主库: 连接到服务器 "pg1"（10.0.0.1）的端口 5432 失败: connection refused', fields: {host: 'pg1', address: '10.0.0.1', port: '5432', error: 'connection refused', reason: 'other'}}
   - id: receiver_stopped_zh_cn
     meaning: The standby stopped its WAL receiver because of a promotion, a shutdown or a change of upstream.
     versions: '13-18'
@@ -2538,12 +2592,13 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: All connections for ordinary clients are in use; new ones are turned away.
     versions: '13-18'
     origin: src/backend/po/zh_CN.po
-    pattern: '(?:剩余连接槽位保留给超级用户的非复制连接|已保留的连接位置为执行非复制请求的超级用户预留)$'
+    pattern: '(?:(?:剩余连接槽位保留给超级用户的非复制连接|已保留的连接位置为执行非复制请求的超级用户预留)$|剩余连接槽位保留给具有 )'
     event: fault.connections_exhausted
     set: {reason: reserved}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] 致命错误:  剩余连接槽位保留给超级用户的非复制连接', fields: {reason: 'reserved'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] 致命错误:  已保留的连接位置为执行非复制请求的超级用户预留', fields: {reason: 'reserved'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] 致命错误:  剩余连接槽位保留给具有 SUPERUSER 属性的角色', fields: {reason: 'reserved'}}
   - id: password_failed_zh_cn
     meaning: A login failed because the password was wrong.
     versions: '13-18'
@@ -2558,12 +2613,13 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     meaning: PostgreSQL cannot start because the WAL with its last checkpoint is missing or damaged.
     versions: '13-18'
     origin: src/backend/po/zh_CN.po
-    pattern: '无法找到(?:有效的检查点|一个有效的 checkpoint )记录$'
+    pattern: '(?:无法找到(?:有效的检查点|一个有效的 checkpoint )记录$|无法在 [0-9A-F]{1,8}/[0-9A-F]{1,8} 处找到有效的检查点记录$)'
     event: server.start_failed
     set: {reason: checkpoint}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] 日志:  无法找到有效的检查点记录', fields: {reason: 'checkpoint'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] 比致命错误还过分的错误:  无法找到一个有效的 checkpoint 记录', fields: {reason: 'checkpoint'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] 日志:  无法在 0/04015EB0 处找到有效的检查点记录', fields: {reason: 'checkpoint'}}
   - id: fetching_history_zh_cn
     meaning: The standby fetches the history of a timeline.
     versions: '13-18'

@@ -308,11 +308,12 @@ messages:
     meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
     origin: src/backend/po/ja.po
-    pattern: 'タイムライン(?<timeline>\d+)の(?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})でWALの最後に達しました$'
+    pattern: 'タイムライン(?<timeline>\d+)の(?<lsn>[0-9A-F]{1,8}/[0-9A-F]{1,8})でWALの(?:最後に達しました|終点に到達しました)$'
     event: timeline.ended
     levels: [詳細]
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] 詳細:  タイムライン1の0/4015EB0でWALの最後に達しました', fields: {timeline: '1', lsn: '0/4015EB0'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] 詳細:  タイムライン1の0/04015EB0でWALの終点に到達しました', fields: {timeline: '1', lsn: '0/04015EB0'}}
   - id: end_of_wal_zh_cn
     meaning: 'The standby reached the end of its upstream''s WAL on this timeline: the timeline ended, or the upstream shut down cleanly.'
     versions: '13-18'
@@ -1039,11 +1040,12 @@ messages:
     meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'il segmento WAL richiesto (?<segment>[0-9A-F]{24}) è stato già rimosso$'
+    pattern: 'il segmento WAL richiesto (?<segment>[0-9A-F]{24}) è (?:stato già|già stato) rimosso$'
     event: replication.wal_missing
     set: {role: upstream}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERRORE:  il segmento WAL richiesto 000000010000000000000003 è stato già rimosso', fields: {segment: '000000010000000000000003', role: upstream}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] ERRORE:  il segmento WAL richiesto 000000010000000000000003 è già stato rimosso', fields: {segment: '000000010000000000000003', role: upstream}}
   - id: wal_segment_removed_ja
     meaning: A standby or another consumer asked for WAL that this server has already removed.
     versions: '13-18'
@@ -1333,10 +1335,11 @@ messages:
     meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
     origin: src/backend/po/it.po
-    pattern: 'non è possibile eseguire (?<action>[A-Za-z_][\w() ]{0,60}?) in una transazione a sola lettura$'
+    pattern: 'non è possibile eseguire (?<action>[A-Za-z_][\w() ]{0,60}?) in una transazione (?:a|di) sola lettura$'
     event: server.refused_write
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] ERRORE:  non è possibile eseguire INSERT in una transazione a sola lettura', fields: {action: 'INSERT'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] ERRORE:  non è possibile eseguire INSERT in una transazione di sola lettura', fields: {action: 'INSERT'}}
   - id: read_only_transaction_ja
     meaning: 'PostgreSQL refused a write: it is a standby, its promotion has not finished, or the session is read-only.'
     versions: '13-18'
