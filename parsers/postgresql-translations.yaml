@@ -2619,7 +2619,7 @@ superutilisateur non relatif à la réplication', fields: {reason: 'reserved'}}
     examples:
       - {line: '2025-08-10 21:57:58.763 UTC [33] 日志:  无法找到有效的检查点记录', fields: {reason: 'checkpoint'}}
       - {line: '2025-08-10 21:57:58.763 UTC [33] 比致命错误还过分的错误:  无法找到一个有效的 checkpoint 记录', fields: {reason: 'checkpoint'}}
-      - {line: '2025-08-10 21:57:58.763 UTC [33] 日志:  无法在 0/04015EB0 处找到有效的检查点记录', fields: {reason: 'checkpoint'}}
+      - {line: '2025-08-10 21:57:58.763 UTC [33] 灾难性错误:  无法在 0/04015EB0 处找到有效的检查点记录', fields: {reason: 'checkpoint'}}
   - id: fetching_history_zh_cn
     meaning: The standby fetches the history of a timeline.
     versions: '13-18'

@@ -3,7 +3,7 @@ program: postgresql
 troubles:
   # Starting
   - id: wal_level_too_low_to_start
-    signs: ['^WAL archival cannot be enabled when | ^WAL streaming ( … requires | ^WAL cannot be summarized when']
+    signs: ['^WAL archival cannot be enabled when | ^WAL streaming ( … requires | ^WAL cannot be summarized when | ^replication slot synchronization ( … requires']
     breaks: server
     says: wal_level minimal contradicts another setting, so PostgreSQL does not start.
     advice: Set `wal_level` to replica or logical; look for the minimal value in postgresql.auto.conf too.
@@ -239,7 +239,7 @@ troubles:
     advice: Check with `klist -k` that `krb_server_keyfile` holds the name that clients connect to, and that the clocks agree. Clients that need no Kerberos can set `gssencmode=disable`.
     example: '2025-08-10 21:57:43.740 UTC [77] LOG:  accepting GSS security context failed'
   - id: oauth_unusable
-    signs: ['^OAuth is not properly configured | ^validation of OAuth token requested without | ^internal error in OAuth validator | ^OAuth validator module " | ^oauth_validator_libraries must be set | ^validator " … is not permitted by']
+    signs: ['^OAuth is not properly configured | ^validation of OAuth token requested without | ^internal error in OAuth validator | ^OAuth validator module " | ^oauth_validator_libraries must be set | ^validator " … is not permitted by | ^parameter "oauth_validator_libraries" must be set']
     rank: symptom
     says: OAuth logins fail because the validator is not set up or does not work.
     advice: Add a validator built for this version to the present entries of `oauth_validator_libraries`, check `issuer`, `scope` and `validator` in pg_hba.conf, and that this host reaches the issuer.
@@ -356,7 +356,7 @@ troubles:
     advice: Add the extension to the present entries of `shared_preload_libraries` with `patronictl edit-config`; it takes a restart.
     example: '2025-08-10 21:57:43.740 UTC [77] FATAL:  cannot create PGC_POSTMASTER variables after startup'
   - id: extension_misbehaves
-    signs: ['^cannot request additional … outside shmem_request_hook | ^extensions cannot define GUC_LIST_QUOTE | ^attempt to redefine parameter | ^failed to register custom | ^custom resource manager | ^custom cumulative statistics | ^background worker … without shared memory access | ^background worker … must attach to shared memory | ^cannot request database access if starting | ^invalid restart interval | ^parallel workers may not be configured | ^only dynamic background workers can | ^database connection requirement not indicated | ^invalid processing mode in background worker | ^ShmemIndex entry size is wrong | ^requested DSM segment size does not match | ^out of … _exit slots | ^out of … _callback_list slots | ^cannot add more timeout reasons | ^too many custom wait events']
+    signs: ['^cannot request additional … outside shmem_request_hook | ^extensions cannot define GUC_LIST_QUOTE | ^attempt to redefine parameter | ^failed to register custom | ^custom resource manager | ^custom cumulative statistics | ^background worker … without shared memory access | ^background worker … must attach to shared memory | ^cannot request database access if starting | ^invalid restart interval | ^parallel workers may not be configured | ^only dynamic background workers can | ^database connection requirement not indicated | ^invalid processing mode in background worker | ^ShmemIndex entry size is wrong | ^requested DSM segment size does not match | ^out of … _exit slots | ^out of … _callback_list slots | ^cannot add more timeout reasons | ^too many custom wait events | shared memory struct " … is already registered | shared memory struct " … was created with different size | ^cannot attach to shared memory struct | ^maximum number of tranches already registered']
     rank: symptom
     says: An extension does not fit this PostgreSQL version or collides with another.
     advice: Update the extension last added to or changed in `shared_preload_libraries` to a release for this major version, and load only one version of it.
@@ -538,7 +538,7 @@ troubles:
     advice: Test the table with `pg_amcheck --table=TABLE DATABASE`; if that finds nothing, no more is needed.
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  overwrote invalid relfrozenxid value 90211 with new value 7421 for table "orders"'
   - id: visibility_map_wrong
-    signs: ['^page is not marked all-visible but visibility map bit | ^page containing … is marked as all-visible']
+    signs: ['^page is not marked all-visible but visibility map bit | ^page containing … is marked as all-visible | ^dead line pointer found on page marked all-visible | ^tuple not visible to all transactions found on page']
     says: A page's visibility marks were wrong, so index-only scans may have returned wrong rows. Vacuum mended this page.
     advice: Run `VACUUM (DISABLE_PAGE_SKIPPING) TABLE` on the primary, then test the table with pg_visibility's `pg_check_visible`.
     example: '2025-08-10 21:57:43.740 UTC [77] WARNING:  page is not marked all-visible but visibility map bit is set in relation "orders" page 712'

@@ -469,7 +469,7 @@ troubles:
     advice: Raise `max_active_replication_origins` (before PostgreSQL 18, `max_replication_slots`) above the number of subscriptions plus table copies on all members; it takes a restart. Under Patroni, use `patronictl edit-config`.
     example: '2025-08-10 21:57:43.740 UTC [77] ERROR:  could not find free replication state slot for replication origin with ID 11'
   - id: origin_unavailable
-    signs: ['^replication origin with … is already active for PID | ^could not drop replication origin with | ^could not find replication state slot for | ^could not find free replication origin']
+    signs: ['^replication origin with … is already active for PID | ^could not drop replication origin with | ^could not find replication state slot for | ^could not find free replication origin | ^replication origin with … is already active in another process']
     rank: symptom
     says: A replication origin cannot be taken, usually because an earlier worker still holds it.
     advice: Look up the PID in `pg_stat_activity` and the origin in `pg_replication_origin`. The worker tries again by itself once the origin is free.

@@ -712,6 +712,11 @@ troubles:
     says: PostgreSQL cannot read or write the file with a transaction's status; the file or a row may be damaged.
     advice: 'Check the file that the DETAIL line names: its owner, size and volume. If it is missing or short, keep a copy of the data and run `pg_amcheck DATABASE` here and on another member; a file of zeros in its place loses commits.'
     example: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not access status of transaction 1337'
+  - id: transaction_file_failed
+    messages: [transaction_file_failed]
+    rank: symptom
+    says: PostgreSQL cannot read or write the file with a transaction's status; the file or a row may be damaged.
+    advice: 'Check the named file: its owner, size and volume. If it is missing or short, keep a copy of the data and run `pg_amcheck DATABASE` here and on another member; a file of zeros in its place loses commits.'
   - id: page_ahead_of_wal
     messages: [catalog_damaged]
     signs: ['xlog flush request']
@@ -939,6 +944,12 @@ troubles:
     messages: [certificate_unusable]
     breaks: server
     advice: Put a valid PEM file that PostgreSQL's user can read at that path, or correct ssl_cert_file, ssl_key_file or ssl_ca_file. An encrypted key needs ssl_passphrase_command.
+  - id: sni_hosts_unusable
+    signs: ['^no SSL configurations loaded | ^multiple default hosts specified | ^multiple no_sni hosts specified | ^multiple entries for host " | ^ssl_sni is not supported with | ^SSL configuration for host could not be loaded | ^no hostname provided in callback']
+    rank: symptom
+    says: PostgreSQL cannot choose a TLS certificate by the host's name. That fails a start, a reload of the TLS settings, or a client's connection.
+    advice: Give each host one line in pg_hosts.conf, with at most one default, or set `ssl_sni` to off. Then reload.
+    example: '2025-08-10 21:57:58.721 UTC [33] FATAL:  multiple default hosts specified'
   - id: recovery_conf
     messages: [recovery_conf]
     breaks: server

@@ -13,12 +13,12 @@ levels:
   STATEMENT: info, LOCATION: info, BACKTRACE: info,
   # lc_messages in German, Russian, French, Spanish, Italian, Japanese and Chinese; see postgresql-translations.yaml
   DEBUG: debug, HINWEIS: notice, WARNUNG: warning, FEHLER: error, PANIK: panic, TIPP: info, ANFRAGE: info,
-  ZUSAMMENHANG: info, ANWEISUNG: info, ОТЛАДКА: debug, ИНФОРМАЦИЯ: info, ЗАМЕЧАНИЕ: notice, СООБЩЕНИЕ: info,
+  ZUSAMMENHANG: info, ANWEISUNG: info, ОТЛАДКА: debug, ЗАМЕЧАНИЕ: notice, СООБЩЕНИЕ: info,
   ПРЕДУПРЕЖДЕНИЕ: warning, ОШИБКА: error, ВАЖНО: fatal, ПАНИКА: panic, ПОДРОБНОСТИ: info, ПОДСКАЗКА: info, ЗАПРОС: info,
   КОНТЕКСТ: info, ОПЕРАТОР: info, ATTENTION: warning, ERREUR: error, DÉTAIL: info, ASTUCE: info, REQUÊTE: info,
   CONTEXTE: info, INSTRUCTION: info, DETALLE: info, SENTENCIA: info, ERRORE: error, FATALE: fatal, PANICO: panic,
   ATTENZIONE: warning, DETTAGLI: info, 詳細: info, 日志: info, 错误: error, 致命错误: fatal, 警告: warning, 详情: info,
-  语句: info, 比致命错误还过分的错误: panic}
+  语句: info, 比致命错误还过分的错误: panic, 灾难性错误: panic}
 
 heads:
   # log_line_prefix '%m [%p] ', the default
@@ -1762,12 +1762,28 @@ messages:
   - id: catalog_damaged
     meaning: 'The database is damaged: its data refers to something that does not exist.'
     versions: '13-18'
-    origin: slru.c, heaptoast.c
-    pattern: '(?<error>could not access status of transaction \d+|missing chunk number \d+ for toast value \d+.*|unexpected chunk number \d+.*|MultiXactId \d+ has not been created yet.*|xlog flush request \S+ is not satisfied.*)'
+    origin: slru.c, heaptoast.c, multixact.c
+    pattern: '(?<error>could not access status of transaction \d+|missing chunk number \d+ for toast value \d+.*|unexpected chunk number \d+.*|MultiXactId \d+ has not been created yet.*|MultiXact \d+ (?:with offset \(\d+\) )?has (?:invalid (?:next )?offset|zero members|too many members|offset ).*|xlog flush request \S+ is not satisfied.*)'
     event: fault.data_corrupt
     set: {reason: other}
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not access status of transaction 1337', fields: {error: 'could not access status of transaction 1337', reason: other}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  MultiXact 4711 has invalid offset', fields: {error: 'MultiXact 4711 has invalid offset', reason: other}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  MultiXact 4711 with offset (9422) has zero members', fields: {error: 'MultiXact 4711 with offset (9422) has zero members', reason: other}}
+  - id: transaction_file_failed
+    meaning: A file with the status of transactions cannot be used, so PostgreSQL cannot tell which rows are valid.
+    versions: '>=19'
+    origin: slru.c
+    pattern: '(?<error>could not (?:open|seek in|read from|write to|fsync|close) file "pg_(?:xact|multixact|subtrans|commit_ts)/[^"]+"(?: (?:at|to) offset \d+)?: .+)'
+    event: fault.data_corrupt
+    set: {reason: other}
+    examples:
+      - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not open file "pg_xact/0000": No such file or directory', fields: {error: 'could not open file "pg_xact/0000": No such file or directory', reason: other}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not read from file "pg_multixact/offsets/0000" at offset 8192: read too few bytes', fields: {error: 'could not read from file "pg_multixact/offsets/0000" at offset 8192: read too few bytes', reason: other}}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not write to file "pg_subtrans/0000" at offset 8192: wrote too few bytes', fields: {error: 'could not write to file "pg_subtrans/0000" at offset 8192: wrote too few bytes', reason: other}}
+    near_misses:
+      - '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not write to file "pg_xact/0000" at offset 8192: No space left on device'
+      - '2025-08-10 21:57:58.721 UTC [33] ERROR:  could not open file "pg_xact/0000" for reading: No such file or directory'
   - id: files_damaged
     meaning: A file of the database, such as an index or the map of its tables, is damaged or missing.
     versions: '13-18'
@@ -3093,9 +3109,10 @@ messages:
     meaning: PostgreSQL logged routine information about MultiXact limits.
     versions: '13-18'
     origin: various
-    pattern: 'MultiXact member (?:wraparound protections are|stop limit is)'
+    pattern: 'MultiXact member (?:wraparound protections are|stop limit is|truncation is disabled)'
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  MultiXact member wraparound protections are now enabled'}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  MultiXact member truncation is disabled because oldest checkpointed MultiXact 1 does not exist on disk'}
   - id: log_redirected
     meaning: PostgreSQL now sends its log to the logging collector, so later lines are in another file.
     versions: '13-18'
@@ -3138,9 +3155,10 @@ messages:
     meaning: This is a message about logical replication or logical decoding.
     versions: '13-18'
     origin: various
-    pattern: '(?:logical decoding (?:found|will begin)|logical replication) '
+    pattern: '(?:logical decoding (?:found|will begin|is enabled|is disabled)|logical replication) '
     examples:
       - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  logical decoding found consistent point at 0/5000028'}
+      - {line: '2025-08-10 21:57:58.721 UTC [33] LOG:  logical decoding is disabled because there are no valid logical replication slots'}
   - id: skipping
     meaning: PostgreSQL skipped a file, or skipped vacuuming or analyzing a table.
     versions: '13-18'
