@@ -439,7 +439,7 @@ troubles:
     advice: Set `name` (ETCD_NAME) to exactly the name that stands before this member's URL in `initial-cluster`.
     example: '{"level":"fatal","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdmain/etcd.go:183","msg":"discovery failed","error":"couldn''t find local name \"etcd4\" in the initial cluster configuration"}'
   - id: own_url_differs
-    signs: ['but missing from --initial-advertise-peer-urls | but missing from --initial-cluster | --initial-cluster must include | ^forgot to set --initial- | ^--discovery flag is not set | ^V2 discovery settings (i.e.']
+    signs: ['but missing from --initial-advertise-peer-urls | but missing from --initial-cluster | --initial-cluster must include | ^forgot to set --initial- | ^--discovery flag is not set | ^V2 discovery settings (i.e. | ^V3 discovery settings (i.e.']
     breaks: dcs
     says: 'etcd does not start: its entry in `initial-cluster` differs from `initial-advertise-peer-urls`.'
     advice: Give this member the same URL, with scheme and port, in `initial-advertise-peer-urls` and in its entry of `initial-cluster`.
@@ -794,7 +794,7 @@ troubles:
     advice: Put a matching certificate and key back at the paths in the line, readable by etcd's user; no restart is needed.
     example: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"transport/listener.go:478","msg":"failed to find peer cert files","error":"open /etc/etcd/peer.crt: no such file or directory"}'
   - id: serving_failed
-    signs: ['^listener failed | ^setting up serving from embedded etcd failed | secure grpc server due to error | ^grpc gateway failed to dial | ^registerGateway failed | ^Configure http … server failed']
+    signs: ['^listener failed | ^setting up serving from embedded etcd failed | secure grpc server due to error | ^grpc gateway failed to dial | ^registerGateway failed | ^Configure http … server failed | ^failed to setup grpc-gateway client']
     rank: symptom
     breaks: dcs
     says: etcd cannot serve one of its ports and is exiting.
@@ -821,7 +821,7 @@ troubles:
 
   # Fallbacks: storage
   - id: write_failed
-    signs: ['^failed to save Raft | ^failed to save hard state | ^failed to save state and entries | raft save state and entries | ^failed to sync Raft snapshot | ^failed to release Raft wal | ^failed to release wal | ^failed to save snapshot | ^save snapshot error | ^failed to write a snap file | ^failed to commit tx | ^cannot commit tx | ^failed to begin tx | ^cannot begin tx | ^failed to rollback tx | ^cannot rollback tx | ^failed to write to a bucket | ^cannot put key into bucket | ^failed to create a bucket | ^cannot create bucket | ^failed to purge snap | ^failed to purge wal file | allocate space when creating | ^failed to rename tmp database | ^cannot rename database ( | ^failed to close tmp database | ^failed to close database | ^cannot close database ( | ^failed to close Raft storage | ^raft close storage error | ^failed to … WAL during']
+    signs: ['^failed to save Raft | ^failed to save hard state | ^failed to save state and entries | raft save state and entries | ^failed to sync Raft snapshot | ^failed to release Raft wal | ^failed to release wal | ^failed to save snapshot | ^save snapshot error | ^failed to write a snap file | ^failed to commit tx | ^cannot commit tx | ^failed to begin tx | ^cannot begin tx | ^failed to rollback tx | ^cannot rollback tx | ^failed to write to a bucket | ^cannot put key into bucket | ^failed to create a bucket | ^cannot create bucket | ^failed to purge snap | ^failed to purge wal file | allocate space when creating | ^failed to rename tmp database | ^cannot rename database ( | ^failed to close tmp database | ^failed to close database | ^cannot close database ( | ^failed to close Raft storage | ^raft close storage error | ^failed to … WAL during | ^failed to fsync database directory']
     rank: symptom
     breaks: dcs
     says: etcd cannot write to its data directory, which makes it exit.
@@ -882,7 +882,7 @@ troubles:
 
   # Fallbacks: members and requests
   - id: snapshot_transfer
-    signs: ['^failed to send database snapshot | ^database snapshot [index: … failed to be sent out | ^failed to write database snapshot out | ^failed to save incoming database snapshot | ^failed to save KV snapshot | ^snapshotting taking too long to transfer | ^snapshotting is taking more than']
+    signs: ['^failed to send database snapshot | ^database snapshot [index: … failed to be sent out | ^failed to write database snapshot out | ^failed to save incoming database snapshot | ^failed to save KV snapshot | ^snapshotting taking too long to transfer | ^snapshotting is taking more than | ^failed to fsync snap directory']
     rank: symptom
     says: A copy of etcd's database, for a lagging member or a backup, failed or is slow.
     advice: Check that the receiver runs and has room for the whole database, and that the network between the two is steady. etcd's leader tries again for a member by itself.

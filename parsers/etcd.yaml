@@ -927,9 +927,10 @@ messages:
     meaning: etcd logged the steps of a slow request.
     versions: "3.4-3.6"
     origin: pkg/traceutil/trace.go
-    pattern: 'trace\[\d+\] '
+    pattern: 'trace(?:\[\d+\] |$)'
     examples:
       - {line: '{"level":"info","ts":"2026-11-23T01:49:39.849Z","caller":"traceutil/trace.go:171","msg":"trace[1646252489] range","detail":"{range_begin:/service/postgres-cluster/leader; range_end:; }","duration":"602.498054ms","start":"2026-11-23T01:49:39.246Z","end":"2026-11-23T01:49:39.849Z","steps":["trace[1646252489] ''agreement among raft nodes before linearized reading''  (duration: 602.39454ms)"],"step_count":1}', real: true}
+      - {line: '{"level":"info","ts":"2025-08-10T21:57:31.402117Z","caller":"traceutil/trace.go:194","msg":"trace","trace_id":1646252489,"operation":"range","duration":"602.498054ms","step_count":1}'}
   - id: simple_token
     meaning: etcd warns that its simple authentication tokens are not signed; it does so at every start.
     versions: "3.3-3.6"

@@ -194,7 +194,7 @@ troubles:
     advice: Add a `resolvers` section of that name with a `nameserver` line or `parse-resolv-conf`, or correct the name on the `server` line.
     example: "[ALERT]    (1) : config : proxy 'primary', server 'pg1': unable to find required resolvers 'dns'"
   - id: name_invalid
-    signs: ["failed to parse FQDN | Can't create DNS resolution for server | unable to set DNS resolution for server"]
+    signs: ["failed to parse FQDN | Can't create DNS resolution for server | unable to set DNS resolution for server | : invalid FQDN <"]
     breaks: route
     says: HAProxy cannot set up DNS lookups for a server, usually because the name is not valid.
     advice: Give that `server` line a valid host name or an IP address; look for empty variables and stray characters.
@@ -482,7 +482,7 @@ troubles:
     advice: Set `LimitCORE=infinity` and `LimitFSIZE=infinity` in the unit, or remove `set-dumpable`.
     example: '[ALERT]    (1) : [haproxy.main()] Failed to set the raise the core dump size.'
   - id: startup_notes
-    signs: ['[WARNING] … .main()] | [NOTICE] … .main()] | Failed to drop supplementary groups | HAProxy was started as | Failed to disable setuid | Failed to disable forks | mode incompatible with <quiet> | <nbproc> is only meaningful | -x option already set | nice value | disabling lockup detection | Cannot set the cpu affinity | than the configured thread-hard-limit | ^cpu-policy: | to restore initial FD limits | default value of TCP_MAXSEG | Failed to create a temporary socket | Disabling sharding for listener | cannot set MSS | cannot set TCP User Timeout | cannot enable DEFER_ACCEPT | able TCP_FASTOPEN | cannot enable ACCEPT_FILTER']
+    signs: ['[WARNING] … .main()] | [NOTICE] … .main()] | Failed to drop supplementary groups | HAProxy was started as | Failed to disable setuid | Failed to disable forks | mode incompatible with <quiet> | <nbproc> is only meaningful | -x option already set | nice value | disabling lockup detection | Cannot set the cpu affinity | than the configured thread-hard-limit | ^cpu-policy: | to restore initial FD limits | default value of TCP_MAXSEG | Failed to create a temporary socket | Disabling sharding for listener | cannot set MSS | cannot set TCP User Timeout | cannot enable DEFER_ACCEPT | able TCP_FASTOPEN | cannot enable ACCEPT_FILTER | ^Automatically setting global.maxconn']
     rank: harmless
     says: HAProxy starts without an optional piece of tuning or hardening.
     example: "[WARNING]  (1) : [haproxy.main()] Failed to drop supplementary groups. Using 'gid'/'group' without 'uid'/'user' is generally useless."
@@ -583,7 +583,7 @@ troubles:
     messages: [proxy_stopped, stopping_proxy, paused, worker_ended, former_worker_ended, all_workers_ended, master_exiting, reloading, states_dumped, diagnostics]
     rank: harmless
   - id: life_cycle_notes
-    signs: ['^Paused proxy | ^Paused frontend | ^Resumed proxy | ^Resumed frontend | Scheduling a soft-stop | Grace period expired | Some tasks resisted to hard-stop | New server registered | Server deleted. | ^New program | exited with code 0 ( | Current program … exited with code 143 | changed its FQDN from | port changed from | feedback with invalid severity | Unrecognized severity output | Only works on real connections']
+    signs: ['^Paused proxy | ^Paused frontend | ^Resumed proxy | ^Resumed frontend | Scheduling a soft-stop | Grace period expired | Some tasks resisted to hard-stop | New server registered | Server deleted. | ^New program | exited with code 0 ( | Current program … exited with code 143 | changed its FQDN from | port changed from | feedback with invalid severity | Unrecognized severity output | Only works on real connections | ^Server … deleted. | ^Backend … deleted. | ^Server … flagged for deletion | ^Backend … flagged for deletion | ^Server … purged. | ^Backend … purged. | ^Server … renamed from']
     rank: harmless
     says: HAProxy reports a step of a reload or stop, or a command on its stats socket.
     example: '[WARNING]  (1) : Paused proxy primary.'

@@ -485,7 +485,7 @@ troubles:
     rank: harmless
     says: PgBouncer refused a command on its console, which therefore changed nothing.
   - id: console_mistake
-    signs: ['use SHOW HELP | ^SET failed | ^bad arguments | already suspended/paused | cannot suspend with paused databases | a database is required | invalid client pointer supplied | ^client not found | admin forced disconnect | ERROR pooler is shutting down']
+    signs: ['use SHOW HELP | ^SET failed | ^bad arguments | already suspended/paused | cannot suspend with paused databases | a database is required | invalid client pointer supplied | ^client not found | admin forced disconnect | ERROR pooler is shutting down | ERROR already paused']
     rank: harmless
     says: A command on PgBouncer's console was mistyped or had nothing to do, or disconnected one client on purpose.
     example: "2025-08-10 21:57:39.244 UTC [1] ERROR invalid command 'select 1', use SHOW HELP;"
