@@ -1,7 +1,7 @@
 component: etcd
 name: etcd
 role: dcs
-versions: "3.3 to 3.6"
+versions: "3.3 to 3.7"
 programs: [etcd]
 levels: {
   debug: debug, info: info, warn: warning, error: error, dpanic: panic, panic: panic, fatal: fatal,
@@ -49,7 +49,7 @@ messages:
   # --- raft: who leads ------------------------------------------------------------------------------------------
   - id: node_elected
     meaning: This etcd member has a leader, so it can serve requests.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/node.go
     pattern: 'raft\.node: (?<id>[0-9a-f]{1,16}) elected leader (?<leader>[0-9a-f]{1,16}) at term (?<term>\d+)'
     event: dcs.leader_elected
@@ -59,7 +59,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 I | raft: raft.node: 91d25258d70ad868 elected leader 91d25258d70ad868 at term 12269', fields: {id: 91d25258d70ad868, leader: 91d25258d70ad868, term: '12269'}}
   - id: node_lost
     meaning: This etcd member lost its leader. Until it has one again, it accepts no writes, so no leader lock can be renewed through it.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/node.go
     pattern: 'raft\.node: (?<id>[0-9a-f]{1,16}) lost leader (?<leader>[0-9a-f]{1,16}) at term (?<term>\d+)'
     event: dcs.leader_lost
@@ -70,7 +70,7 @@ messages:
       - {line: "2025-08-10T21:57:31.402117Z\tinfo\traft/node.go:336\traft.node: 91d25258d70ad868 lost leader 8664cabc218a3ab3 at term 7", fields: {id: 91d25258d70ad868, leader: 8664cabc218a3ab3, term: '7'}}
   - id: node_changed
     meaning: Another etcd member became etcd's leader.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/node.go
     pattern: 'raft\.node: (?<id>[0-9a-f]{1,16}) changed leader from [0-9a-f]{1,16} to (?<leader>[0-9a-f]{1,16}) at term (?<term>\d+)'
     event: dcs.leader_elected
@@ -79,7 +79,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 I | raft: raft.node: 91d25258d70ad868 changed leader from 8664cabc218a3ab3 to 91d25258d70ad868 at term 7', fields: {id: 91d25258d70ad868, leader: 91d25258d70ad868, term: '7'}}
   - id: became_leader
     meaning: This etcd member won the election and is now etcd's leader.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '(?<leader>[0-9a-f]{1,16}) became leader at term (?<term>\d+)'
     contains: ' became leader at term '
@@ -92,7 +92,7 @@ messages:
       - 'raft2026/11/23 01:42:56 INFO: ade526d28b1f92f7 became candidate at term 2'
   - id: new_election
     meaning: This etcd member is starting an election, usually because it has not heard from etcd's leader in time.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '(?<id>[0-9a-f]{1,16}) is starting a new election at term (?<term>\d+)'
     contains: ' is starting a new election at term '
@@ -103,7 +103,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 I | raft: 2c93ddd62e188857 is starting a new election at term 898', fields: {id: 2c93ddd62e188857, term: '898'}}
   - id: stepped_down
     meaning: etcd's leader stepped down because it cannot reach a majority of the members. Without a leader, etcd accepts no writes.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '(?<id>[0-9a-f]{1,16}) stepped down to follower since quorum is not active'
     contains: ' stepped down to follower since quorum is not '
@@ -113,7 +113,7 @@ messages:
       - {line: '{"level":"warn","ts":"2026-11-23T01:20:53.437Z","logger":"raft","caller":"etcdserver/zap_raft.go:85","msg":"ade526d28b1f92f7 stepped down to follower since quorum is not active"}', fields: {id: ade526d28b1f92f7}, real: true}
   - id: no_leader_dropping
     meaning: etcd dropped a request because it has no leader.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '(?<id>[0-9a-f]{1,16}) no leader at term (?<term>\d+); dropping'
     contains: ' no leader at term '
@@ -123,7 +123,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:20:53.864Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"ade526d28b1f92f7 no leader at term 2; dropping index reading msg"}', fields: {id: ade526d28b1f92f7, term: '2'}, real: true}
   - id: higher_term_vote
     meaning: Another etcd member started an election with a higher term.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[term: \d+\] received a Msg(?:Pre)?Vote message with higher term from (?<id>[0-9a-f]{1,16}) \[term: (?<term>\d+)\]'
     contains: ' message with higher term'
@@ -135,7 +135,7 @@ messages:
       - 'raft2026/11/23 01:29:16 INFO: d282ac2ce600c1ce [term: 3] received a MsgAppResp message with higher term from ade526d28b1f92f7 [term: 48]'
   - id: ignored_vote
     meaning: Another etcd member asked for an election; this one ignored it because it still hears from etcd's leader.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[logterm: \d+, index: \d+, vote: [0-9a-f]{1,16}\] ignored Msg(?:Pre)?Vote from (?<id>[0-9a-f]{1,16}) \[logterm: \d+, index: \d+\] at term (?<term>\d+): lease is not expired'
     contains: '] ignored '
@@ -147,7 +147,7 @@ messages:
   # --- raft: chatter of an election -----------------------------------------------------------------------------
   - id: became
     meaning: This etcd member became a candidate, pre-candidate or follower.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} became (?:pre-candidate|candidate|follower) at term \d+'
     contains: ' at term '
@@ -157,7 +157,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 I | raft: 91d25258d70ad868 became follower at term 7'}
   - id: sent_vote
     meaning: This etcd member asked another one for its vote.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[logterm: \d+, index: \d+\] sent Msg(?:Pre)?Vote request to '
     contains: ' request to '
@@ -166,7 +166,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:49:40.287Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"bd388e7810915853 [logterm: 2, index: 69] sent MsgPreVote request to ade526d28b1f92f7 at term 2"}', real: true}
   - id: received_vote
     meaning: This etcd member received a vote or a rejection in an election.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} received Msg(?:Pre)?VoteResp (?:rejection )?from '
     contains: ' received '
@@ -175,7 +175,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:49:40.287Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"bd388e7810915853 received MsgPreVoteResp from bd388e7810915853 at term 2"}', real: true}
   - id: vote_count
     meaning: This etcd member counted the votes it has received in an election.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} (?:has received \d+ Msg(?:Pre)?VoteResp|\[quorum: ?\d+\] has received \d+ Msg(?:Pre)?VoteResp) votes and \d+ vote rejections'
     contains: ' vote rejections'
@@ -184,7 +184,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 I | raft: 91d25258d70ad868 [quorum:2] has received 2 MsgVoteResp votes and 0 vote rejections'}
   - id: cast_vote
     meaning: This etcd member voted in an election.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[logterm: \d+, index: \d+, vote: [0-9a-f]{1,16}\] cast Msg(?:Pre)?Vote for '
     contains: '] cast '
@@ -192,7 +192,7 @@ messages:
       - {line: 'raft2026/11/23 01:42:56 INFO: bd388e7810915853 [logterm: 1, index: 3, vote: 0] cast MsgVote for ade526d28b1f92f7 [logterm: 1, index: 3] at term 2', real: true}
   - id: rejected_vote
     meaning: This etcd member refused to vote for a candidate.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[logterm: \d+, index: \d+, vote: [0-9a-f]{1,16}\] rejected Msg(?:Pre)?Vote from '
     contains: '] rejected '
@@ -200,7 +200,7 @@ messages:
       - {line: 'raft2026/11/23 01:29:17 INFO: d282ac2ce600c1ce [logterm: 3, index: 46, vote: 0] rejected MsgVote from ade526d28b1f92f7 [logterm: 2, index: 44] at term 49', real: true}
   - id: other_term
     meaning: This etcd member received a Raft message from an older or newer election term.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} \[term: \d+\] (?:received|ignored) a Msg\w+ message with (?:higher|lower) term from '
     contains: ' message with '
@@ -209,7 +209,7 @@ messages:
       - {line: 'raft2026/11/23 01:29:16 INFO: ade526d28b1f92f7 [term: 48] ignored a MsgVote message with lower term from d282ac2ce600c1ce [term: 3]', real: true}
   - id: configuration_switched
     meaning: etcd logged its voting members, at startup or after a membership change.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} switched to configuration voters=\((?<members>\d[\d ]*)\)'
     contains: ' switched to configuration voters=('
@@ -219,7 +219,7 @@ messages:
       - {line: 'raft2026/11/23 01:42:55 INFO: ade526d28b1f92f7 switched to configuration voters=(12530464223947363063 13634804518189357139)', fields: {action: voters, members: '12530464223947363063 13634804518189357139'}, real: true}
   - id: configuration_empty
     meaning: etcd's list of voting members is empty, which is normal at startup before it replays its log.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: raft/raft.go
     pattern: '[0-9a-f]{1,16} switched to configuration voters=\(\)'
     contains: ' switched to configuration voters=()'
@@ -227,7 +227,7 @@ messages:
       - {line: 'raft2026/11/23 01:42:55 INFO: ade526d28b1f92f7 switched to configuration voters=()'}
   - id: raft_started_with_peers
     meaning: This etcd member is starting Raft with the listed members.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: 'newRaft [0-9a-f]{1,16} \[peers: \[(?<members>[0-9a-f][0-9a-f,]*)\]'
     event: dcs.member_changed
@@ -236,14 +236,14 @@ messages:
       - {line: '2026-11-23 01:42:55.000000 I | raft: newRaft 8e9e05c52164694d [peers: [8e9e05c52164694d], term: 2, commit: 7, applied: 0, lastindex: 7, lastterm: 2]', fields: {action: voters, members: 8e9e05c52164694d}}
   - id: raft_started
     meaning: This etcd member is starting Raft and logged its term and log position.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/raft.go
     pattern: 'newRaft [0-9a-f]{1,16} \[peers: '
     examples:
       - {line: 'raft2026/11/23 01:42:55 INFO: newRaft ade526d28b1f92f7 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]', real: true}
   - id: leadership_transfer
     meaning: This etcd member is handing over etcd's leadership before it stops, or skipped that step.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/server.go
     pattern: '(?:skipped )?leadership transfer(?: starting| finished|;| for stopping)'
     examples:
@@ -261,7 +261,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 I | etcdserver: 91d25258d70ad868 starts leadership transfer from 91d25258d70ad868 to 8664cabc218a3ab3'}
   - id: leadership_transfer_failed
     meaning: etcd's leader could not hand over its leadership before stopping, so an election follows.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/server.go
     pattern: 'leadership transfer failed'
     examples:
@@ -270,7 +270,7 @@ messages:
   # --- slowness -------------------------------------------------------------------------------------------------
   - id: heartbeat_late
     meaning: etcd's leader sent a heartbeat late, usually because of a slow disk or a busy CPU. This can trigger an etcd election.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/raft.go
     pattern: 'leader failed to send out heartbeat on time'
     event: dcs.slow
@@ -308,7 +308,7 @@ messages:
       - {line: '2019-03-04 05:06:07.890123 W | etcdserver: apply entries took too long [2.25s for 1 entries]', fields: {reason: apply, duration_s: '2.25'}}
   - id: apply_slow
     meaning: 'etcd took more than 100 ms for a request: its disk or host is slow, or the request failed if the line shows an error.'
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/util.go
     pattern: 'apply request took too long'
     event: dcs.slow
@@ -338,7 +338,7 @@ messages:
       - {line: '2026-11-23 01:29:18.880938 W | etcdserver: read-only range request "key:\"/service/postgres-cluster/leader\" " with result "range_response_count:1 size:63" took too long (444.535025ms) to execute', fields: {reason: apply, duration_ms: '444.535025'}, real: true}
   - id: fdatasync_slow
     meaning: 'etcd''s disk took more than a second to store a change: too slow for etcd.'
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/storage/wal/wal.go
     pattern: 'slow fdatasync'
     event: dcs.slow
@@ -358,7 +358,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | wal: sync duration of 1.483s, expected less than 1s', fields: {reason: fdatasync, duration_s: '1.483'}}
   - id: readindex_slow
     meaning: A read is waiting too long for an answer from etcd's leader; etcd is retrying.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/v3_server.go
     pattern: 'waiting for ReadIndex response took too long, retrying'
     event: dcs.slow
@@ -368,7 +368,7 @@ messages:
       - {line: '2026-11-23 01:28:05.302097 W | etcdserver: waiting for ReadIndex response took too long, retrying (sent-request-id: 10590111195506859573, retry-timeout: 500ms)', fields: {reason: read_index}, real: true}
   - id: readindex_timeout
     meaning: A read from etcd timed out while waiting for etcd's leader.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/v3_server.go
     pattern: 'timed out waiting for read index response'
     event: dcs.timed_out
@@ -378,7 +378,7 @@ messages:
       - {line: '2026-11-23 01:28:11.801557 W | etcdserver: timed out waiting for read index response (local node might have slow network) timeout: 7s', fields: {reason: timeout}, real: true}
   - id: readindex_outdated
     meaning: Reads are queueing up while this etcd member catches up with etcd's leader.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/v3_server.go
     pattern: 'ignored out-of-date read index response'
     event: dcs.slow
@@ -390,7 +390,7 @@ messages:
   # --- peers ----------------------------------------------------------------------------------------------------
   - id: peer_inactive
     meaning: Another etcd member cannot be reached.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/api/rafthttp/peer_status.go
     pattern: 'peer (?:(?<peer>[0-9a-f]{1,16}) )?became inactive \(message send to peer failed\)'
     event: dcs.peer_lost
@@ -400,7 +400,7 @@ messages:
       - {line: '{"level":"warn","ts":"2026-11-23T01:20:52.188Z","caller":"rafthttp/peer_status.go:66","msg":"peer became inactive (message send to peer failed)","peer-id":"d282ac2ce600c1ce","error":"failed to read d282ac2ce600c1ce on stream MsgApp v2 (unexpected EOF)"}', fields: {peer: d282ac2ce600c1ce, error: failed to read d282ac2ce600c1ce on stream MsgApp v2 (unexpected EOF)}, real: true}
   - id: peer_active
     meaning: This etcd member can now reach another one.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/api/rafthttp/peer_status.go
     pattern: 'peer (?:(?<peer>[0-9a-f]{1,16}) )?became active'
     event: dcs.peer_restored
@@ -410,7 +410,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.509Z","caller":"rafthttp/peer_status.go:53","msg":"peer became active","peer-id":"d282ac2ce600c1ce"}', fields: {peer: d282ac2ce600c1ce}, real: true}
   - id: stream_lost
     meaning: The connection to another etcd member broke.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/api/rafthttp/stream.go
     pattern: 'lost (?:the )?TCP streaming connection with (?:remote peer|peer (?<peer>[0-9a-f]{1,16}))'
     event: dcs.peer_lost
@@ -420,7 +420,7 @@ messages:
       - {line: '{"level":"warn","ts":"2026-11-23T01:20:52.188Z","caller":"rafthttp/stream.go:421","msg":"lost TCP streaming connection with remote peer","stream-reader-type":"stream MsgApp v2","local-member-id":"bd388e7810915853","remote-peer-id":"d282ac2ce600c1ce","error":"unexpected EOF"}', fields: {peer: d282ac2ce600c1ce, error: unexpected EOF}, real: true}
   - id: stream_established
     meaning: This etcd member established a connection to another one.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/api/rafthttp/stream.go
     pattern: 'established (?:a )?TCP streaming connection with (?:remote peer|peer (?<peer>[0-9a-f]{1,16}))'
     event: dcs.peer_restored
@@ -430,7 +430,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.510Z","caller":"rafthttp/stream.go:412","msg":"established TCP streaming connection with remote peer","stream-reader-type":"stream Message","local-member-id":"d282ac2ce600c1ce","remote-peer-id":"ade526d28b1f92f7"}', fields: {peer: ade526d28b1f92f7}, real: true}
   - id: stream_closed
     meaning: This etcd member closed a connection to another one, usually to replace it with a new one.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/api/rafthttp/stream.go
     pattern: 'closed (?:an existing )?TCP streaming connection with (?:remote )?peer'
     examples:
@@ -438,7 +438,7 @@ messages:
       - {line: '{"level":"warn","ts":"2026-11-23T01:21:48.509Z","caller":"rafthttp/stream.go:265","msg":"closed TCP streaming connection with remote peer","stream-writer-type":"stream Message","local-member-id":"ade526d28b1f92f7","remote-peer-id":"d282ac2ce600c1ce"}', real: true}
   - id: failed_on_stream
     meaning: This etcd member could not talk to another one.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: rafthttp/peer_status.go
     pattern: 'failed to (?:dial|read|write|heartbeat|process \S+ of) (?:to )?(?<peer>[0-9a-f]{1,16}) on (?:stream|pipeline|snapshot)[^(]{0,40}\((?<error>.{1,500})\)$'
     event: dcs.peer_lost
@@ -447,7 +447,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 E | rafthttp: failed to dial 8664cabc218a3ab3 on stream MsgApp v2 (dial tcp 10.0.0.3:2380: connect: connection refused)', fields: {peer: 8664cabc218a3ab3, error: 'dial tcp 10.0.0.3:2380: connect: connection refused'}}
   - id: failed_reach_url
     meaning: This etcd member cannot reach another one.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/cluster_util.go
     pattern: 'failed to reach the peer URL'
     event: dcs.peer_lost
@@ -464,7 +464,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: failed to reach the peerURL(http://etcd3:2380) of member 8664cabc218a3ab3 (Get http://etcd3:2380/version: dial tcp: connection refused)', fields: {address: 'http://etcd3:2380', peer: 8664cabc218a3ab3, error: 'Get http://etcd3:2380/version: dial tcp: connection refused'}}
   - id: failed_get_version
     meaning: This etcd member cannot reach another one at any of its addresses.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/cluster_util.go
     pattern: 'failed to get version'
     event: dcs.peer_lost
@@ -481,7 +481,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: cannot get the version of member 8664cabc218a3ab3 (Get http://etcd3:2380/version: dial tcp: i/o timeout)', fields: {peer: 8664cabc218a3ab3, error: 'Get http://etcd3:2380/version: dial tcp: i/o timeout'}}
   - id: prober_unhealthy
     meaning: Another etcd member does not answer.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/api/rafthttp/probing_status.go
     pattern: 'prober detected unhealthy status'
     event: dcs.peer_lost
@@ -498,7 +498,7 @@ messages:
       - {line: '2026-11-23 01:28:15.048475 W | rafthttp: health check for peer d282ac2ce600c1ce could not connect: dial tcp: lookup etcd2 on 127.0.0.11:53: no such host', fields: {peer: d282ac2ce600c1ce, error: 'dial tcp: lookup etcd2 on 127.0.0.11:53: no such host'}, real: true}
   - id: dropped_message
     meaning: etcd dropped messages to another member because the connection is overloaded or dead.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/api/rafthttp/peer.go
     pattern: 'dropped internal Raft message since sending buffer is full'
     event: dcs.peer_lost
@@ -516,7 +516,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | rafthttp: dropped internal raft message to 8664cabc218a3ab3 since streamMsg''s sending buffer is full (bad/overloaded network)', fields: {peer: 8664cabc218a3ab3}}
   - id: clock_drift
     meaning: The clocks of two etcd members differ by more than a second, so log lines from different hosts may appear out of order.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/api/rafthttp/probing_status.go
     pattern: 'prober found high clock drift'
     event: dcs.clock_drift
@@ -533,7 +533,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | rafthttp: the clock difference against peer 8664cabc218a3ab3 is too high [2.1s > 1s]', fields: {peer: 8664cabc218a3ab3, duration_s: '2.1'}}
   - id: cluster_id_mismatch
     meaning: Two etcd members have different cluster IDs; one of them is misconfigured or was rebuilt.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/api/rafthttp/http.go
     pattern: 'request (?:sent was ignored \()?cluster ID mismatch'
     event: fault.configuration
@@ -546,7 +546,7 @@ messages:
   # --- errors that clients get ----------------------------------------------------------------------------------
   - id: error_no_leader
     meaning: A request failed because etcd has no leader.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?no leader$'
     event: dcs.timed_out
@@ -556,7 +556,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 E | etcdserver: no leader', fields: {reason: no_leader}}
   - id: error_leader_changed
     meaning: A request failed because etcd's leader changed while it was running.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?leader changed$'
     event: dcs.timed_out
@@ -565,7 +565,7 @@ messages:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/v3_server.go:1","msg":"etcdserver: leader changed"}', fields: {reason: leader_changed}}
   - id: error_timeout
     meaning: A request to etcd timed out.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?(?<error>request timed out(?:, (?:possibly due to (?:previous leader failure|connection lost)|waiting for the applied index took too long))?)$'
     event: dcs.timed_out
@@ -576,7 +576,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 E | etcdserver: request timed out, possibly due to connection lost', fields: {reason: timeout, error: 'request timed out, possibly due to connection lost'}}
   - id: error_lease_not_found
     meaning: A client's lease in etcd has expired or was revoked, so the keys attached to it are gone.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?requested lease not found'
     event: dcs.timed_out
@@ -585,7 +585,7 @@ messages:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/v3_server.go:1","msg":"etcdserver: requested lease not found"}', fields: {reason: lease_not_found}}
   - id: error_too_many
     meaning: etcd rejected a request because too many are waiting to be applied.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?too many requests'
     event: dcs.timed_out
@@ -594,7 +594,7 @@ messages:
       - {line: '{"level":"error","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdserver/v3_server.go:1","msg":"etcdserver: too many requests"}', fields: {reason: too_many}}
   - id: failed_revoke_lease
     meaning: etcd could not revoke an expired lease, for example because it has no leader.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/server.go
     pattern: 'failed to revoke (?:lease|[0-9a-f]{16} \("(?<error>[^"]+)"\))'
     event: dcs.timed_out
@@ -605,7 +605,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: failed to revoke 694d71ddacfda227 ("etcdserver: request timed out")', fields: {reason: other, error: 'etcdserver: request timed out'}}
   - id: client_retry
     meaning: A request from an etcd client such as etcdctl failed; the client may retry it.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: client/v3/retry_interceptor.go
     pattern: 'retrying of unary invoker failed'
     event: dcs.timed_out
@@ -615,7 +615,7 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402+0300","logger":"etcd-client","caller":"v3/retry_interceptor.go:62","msg":"retrying of unary invoker failed","target":"etcd-endpoints://0xc0002b8000/127.0.0.1:2379","attempt":0,"error":"rpc error: code = DeadlineExceeded desc = context deadline exceeded"}', fields: {reason: other, error: 'rpc error: code = DeadlineExceeded desc = context deadline exceeded'}}
   - id: endpoint_unhealthy
     meaning: 'etcdctl found an unhealthy etcd member: it is unreachable or cannot commit.'
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: etcdctl/ctlv3/command/ep_command.go
     headless: true
     pattern: '(?<address>[\w.:/\[\]-]{1,120}) is unhealthy: failed to (?:commit proposal|connect): (?<error>.{1,500})$'
@@ -626,7 +626,7 @@ messages:
       - {line: 'http://etcd2:2379 is unhealthy: failed to commit proposal: context deadline exceeded', fields: {address: 'http://etcd2:2379', error: context deadline exceeded, reason: other}}
   - id: endpoint_healthy
     meaning: etcdctl found this etcd member healthy.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: etcdctl/ctlv3/command/ep_command.go
     headless: true
     pattern: '[\w.:/\[\]-]{1,120} is healthy: successfully committed proposal: took = '
@@ -637,7 +637,7 @@ messages:
   # --- health end point, alarms, damage -------------------------------------------------------------------------
   - id: apply_no_space
     meaning: etcd's database is full, so it accepts no writes.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: etcdserver/apply.go
     pattern: 'failed to apply request ".{0,2000}err is etcdserver: no space'
     event: dcs.space_exceeded
@@ -645,7 +645,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: failed to apply request "header:<ID:7587> put:<key:\"/service/main/leader\" value_size:3 >" with response "" took (5.1µs) to execute, err is etcdserver: no space', fields: {}}
   - id: space_exceeded
     meaning: etcd's database has reached its quota and accepts no writes; leader locks cannot be renewed.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: api/v3rpc/rpctypes/error.go
     pattern: '(?:etcdserver: )?mvcc: database space exceeded'
     event: dcs.space_exceeded
@@ -682,7 +682,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver: alarm disarmed NOSPACE', fields: {}}
   - id: health_alarm
     meaning: etcd's health check failed because an alarm is active.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/api/etcdhttp/health.go
     pattern: '(?:serving )?/health (?:false|error) due to (?:an alarm|(?<value>[A-Z]+))'
     event: dcs.space_exceeded
@@ -692,7 +692,7 @@ messages:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"etcdhttp/metrics.go:1","msg":"serving /health false due to an alarm","alarm":"NOSPACE"}', fields: {value: NOSPACE}}
   - id: health_no_leader
     meaning: etcd's health check failed because this member has no leader.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/api/etcdhttp/health.go
     pattern: '(?:serving )?/health (?:false|error); (?:local member has )?no leader'
     event: dcs.leader_lost
@@ -701,7 +701,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver/api/etcdhttp: /health error; no leader (status code 503)', fields: {}}
   - id: health_read_failed
     meaning: etcd's health check failed because its test read did not succeed.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/api/etcdhttp/health.go
     pattern: '(?:serving )?/health (?:false|error)'
     event: dcs.timed_out
@@ -712,14 +712,14 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 W | etcdserver/api/etcdhttp: /health error; QGET failed etcdserver: request timed out (status code 503)', fields: {reason: other}}
   - id: health_ok
     meaning: etcd's health check passed.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/api/etcdhttp/health.go
     pattern: '(?:serving )?/health (?:OK|true)'
     examples:
       - {line: '2021-03-04 05:06:07.890123 I | etcdserver/api/etcdhttp: /health OK (status code 200)'}
   - id: data_inconsistent
     meaning: etcd members hold different data at the same revision.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/corrupt.go
     pattern: 'found (?:data inconsistency with peers|different (?:compact )?hash|(?:compact )?hash mismatch|hash difference)'
     event: dcs.corrupt
@@ -729,7 +729,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 C | etcdmain: found data inconsistency with peers', fields: {}}
   - id: log_lost
     meaning: This etcd member's Raft log is shorter than etcd's leader expects; it was corrupted, truncated or lost.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: raft/log.go
     pattern: '(?<error>tocommit\(\d+\) is out of range \[lastIndex\(\d+\)\])'
     event: dcs.corrupt
@@ -737,7 +737,7 @@ messages:
       - {line: '{"level":"panic","ts":"2025-08-10T21:57:31.402117Z","logger":"raft","caller":"etcdserver/zap_raft.go:101","msg":"tocommit(1052) is out of range [lastIndex(1040)]. Was the raft log corrupted, truncated, or lost?"}', fields: {error: 'tocommit(1052) is out of range [lastIndex(1040)]'}}
   - id: wal_not_opened
     meaning: etcd cannot open its write-ahead log and is exiting.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/storage.go
     pattern: 'failed to open WAL'
     levels: [fatal, panic]
@@ -759,7 +759,7 @@ messages:
       - '2021-03-04 05:06:07.890123 C | etcdserver: open wal error: wal: file not found'
   - id: wal_damaged
     meaning: etcd cannot read its write-ahead log or snapshot.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/storage.go
     pattern: 'failed to (?:(?:read|open) WAL|recover (?:v\d )?(?:backend|store) from snapshot)'
     levels: [error, fatal, panic, E, C]
@@ -778,7 +778,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired', fields: {error: 'walpb: crc mismatch'}}
   - id: disk_full
     meaning: etcd's disk is full.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver
     pattern: '(?<error>[^"]{0,400}no space left on device)'
     contains: 'no space left on device'
@@ -790,7 +790,7 @@ messages:
   # --- life of a member -----------------------------------------------------------------------------------------
   - id: starting
     meaning: This etcd member is starting.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/embed/etcd.go
     pattern: 'starting an etcd server'
     event: dcs.starting
@@ -807,7 +807,7 @@ messages:
       - {line: '2026-11-23 01:42:55.785426 I | etcdmain: etcd Version: 3.4.23', fields: {version: 3.4.23}, real: true}
   - id: ready
     meaning: This etcd member has joined its cluster and is ready to serve clients.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/embed/serve.go
     pattern: 'ready to serve client requests'
     event: dcs.ready
@@ -816,7 +816,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.911Z","caller":"embed/serve.go:98","msg":"ready to serve client requests"}', fields: {}, real: true}
   - id: signal
     meaning: etcd received a signal to stop and is shutting down cleanly.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: pkg/osutil/interrupt_unix.go
     pattern: 'received (?:(?<signal>\w+) )?signal[;,] shutting down'
     event: dcs.stopping
@@ -827,7 +827,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 N | pkg/osutil: received terminated signal, shutting down...', fields: {reason: signal, signal: terminated}}
   - id: removed_itself
     meaning: This etcd member was removed from the etcd cluster and is exiting.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/server.go
     pattern: 'the member has been permanently removed from the cluster'
     event: dcs.stopping
@@ -836,7 +836,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 E | etcdserver: the member has been permanently removed from the cluster', fields: {reason: removed}}
   - id: removed_data
     meaning: This etcd member was removed from the etcd cluster; it can rejoin only with an empty data directory.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/server.go
     pattern: 'data-dir used by this member must be removed'
     event: dcs.stopping
@@ -845,7 +845,7 @@ messages:
       - {line: '{"level":"warn","ts":"2020-11-21T22:28:51.439-0700","caller":"etcdserver/server.go:1096","msg":"data-dir used by this member must be removed"}', fields: {reason: removed}}
   - id: peer_unresolved
     meaning: The host name of an etcd member does not resolve; etcd is retrying.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: pkg/netutil/netutil.go
     pattern: 'failed resolving host (?<host>\S{1,253}):\d+ \((?<error>.{1,300})\); retrying'
     event: fault.name_unresolved
@@ -853,7 +853,7 @@ messages:
       - {line: '2018-05-24 04:26:25.520160 W | pkg/netutil: failed resolving host etcd2:2380 (lookup etcd2 on 127.0.0.11:53: no such host); retrying in 1s', fields: {host: etcd2, error: 'lookup etcd2 on 127.0.0.11:53: no such host'}}
   - id: member_removed
     meaning: A member was removed from the etcd cluster.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/api/membership/cluster.go
     pattern: 'removed member(?: (?<id>[0-9a-f]{1,16}) from cluster)?'
     event: dcs.member_changed
@@ -864,7 +864,7 @@ messages:
       - {line: '2021-03-04 05:06:07.890123 N | etcdserver/membership: removed member 8664cabc218a3ab3 from cluster 8f2a2ec5c0087dcb', fields: {action: removed, id: 8664cabc218a3ab3}}
   - id: member_added
     meaning: A member was added to the etcd cluster. etcd also logs this for existing members at startup.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/api/membership/cluster.go
     pattern: 'added (?:learner )?member(?: (?<id>[0-9a-f]{1,16}) \[(?<address>[^\]\s]*)\] to cluster)?'
     event: dcs.member_changed
@@ -875,7 +875,7 @@ messages:
       - {line: '{"level":"info","ts":"2026-11-23T01:21:48.438Z","caller":"membership/cluster.go:421","msg":"added member","cluster-id":"8f2a2ec5c0087dcb","local-member-id":"d282ac2ce600c1ce","added-peer-id":"ade526d28b1f92f7","added-peer-peer-urls":["http://etcd1:2380"]}', fields: {action: added, id: ade526d28b1f92f7}, real: true}
   - id: publish_failed
     meaning: This etcd member is starting but could not join its cluster, usually because it cannot reach a majority of the members.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/server.go
     pattern: 'failed to publish local member to cluster through raft'
     event: dcs.timed_out
@@ -896,14 +896,14 @@ messages:
   # --- chatter --------------------------------------------------------------------------------------------------
   - id: published
     meaning: This etcd member announced its name and addresses to its cluster.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/etcdserver/server.go
     pattern: 'published (?:local member to cluster through raft|\{Name:)'
     examples:
       - {line: '2026-11-23 01:42:56.135279 I | etcdserver: published {Name:etcd1 ClientURLs:[http://etcd1:2379]} to cluster 8f2a2ec5c0087dcb', real: true}
   - id: serving
     meaning: etcd is listening for connections.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/embed/serve.go
     pattern: '(?:now )?serving (?:client traffic|insecure client requests|peer traffic|peer/client/metrics|client requests|metrics)'
     examples:
@@ -918,14 +918,14 @@ messages:
       - {line: '2026-11-23 01:29:15.880623 E | rafthttp: failed to find member d282ac2ce600c1ce in cluster 8f2a2ec5c0087dcb', real: true}
   - id: request_stats
     meaning: etcd logged statistics for a slow request.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: server/etcdserver/api/v3rpc/interceptor.go
     pattern: 'request stats'
     examples:
       - {line: '{"level":"warn","ts":"2026-11-23T01:49:39.849Z","caller":"v3rpc/interceptor.go:197","msg":"request stats","start time":"2026-11-23T01:49:39.246Z","time spent":"602.550702ms","remote":"127.0.0.1:50506","response type":"/etcdserverpb.KV/Range","request count":0,"request size":34,"response count":0,"response size":0,"request content":"key:\"/service/postgres-cluster/leader\" "}', real: true}
   - id: trace
     meaning: etcd logged the steps of a slow request.
-    versions: "3.4-3.6"
+    versions: "3.4-3.7"
     origin: pkg/traceutil/trace.go
     pattern: 'trace(?:\[\d+\] |$)'
     examples:
@@ -933,14 +933,14 @@ messages:
       - {line: '{"level":"info","ts":"2025-08-10T21:57:31.402117Z","caller":"traceutil/trace.go:194","msg":"trace","trace_id":1646252489,"operation":"range","duration":"602.498054ms","step_count":1}'}
   - id: simple_token
     meaning: etcd warns that its simple authentication tokens are not signed; it does so at every start.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/auth/store.go
     pattern: 'simple token is not cryptographically signed'
     examples:
       - {line: '2026-11-23 01:42:55.800990 W | auth: simple token is not cryptographically signed', real: true}
   - id: refused_certificate
     meaning: A TLS connection with etcd failed because one side did not accept the other's certificate.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/embed/config_logging.go
     pattern: '(?:rejected connection from "[^"]+" \(error ")?(?<error>(?:remote error: )?tls: [^"]{0,200}(?:certificate|unknown (?:certificate )?authority)[^"]{0,200}|(?:keys: )?[^"]{0,60}x509: [^"]{1,200})'
     contains: ['tls: ', 'x509: ']
@@ -955,14 +955,14 @@ messages:
       - '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"embed/config_logging.go:169","msg":"rejected connection","remote-addr":"10.0.0.7:41280","server-name":"","error":"tls: first record does not look like a TLS handshake"}'
   - id: rejected_connection
     meaning: A connection to etcd ended before any request was sent, as happens with port scans and health checks.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/embed/config_logging.go
     pattern: '(?:rejected connection|EOF$|tls: |read tcp )'
     examples:
       - {line: '{"level":"warn","ts":"2025-08-10T21:57:31.402117Z","caller":"embed/config_logging.go:169","msg":"rejected connection","remote-addr":"10.0.0.7:41280","server-name":"","error":"EOF"}'}
   - id: compaction
     meaning: etcd finished a scheduled compaction.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server/storage/mvcc/kvstore_compaction.go
     pattern: 'finished scheduled compaction'
     examples:
@@ -985,7 +985,7 @@ messages:
       - {line: '[WARNING] Deprecated ''--logger=capnslog'' flag is set; use ''--logger=zap'' flag instead', real: true}
   - id: chatter
     meaning: This is an informational or debug message from etcd.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server
     levels: [debug, info, DEBUG, INFO, D, I, N]
     examples:
@@ -994,7 +994,7 @@ messages:
       - {line: 'raft2026/11/23 01:42:55 INFO: some remark of the raft library'}
   - id: fatal
     meaning: etcd hit a fatal error and is exiting.
-    versions: "3.3-3.6"
+    versions: "3.3-3.7"
     origin: server
     levels: [dpanic, panic, fatal, C, PANIC, FATAL]
     event: fault.other

@@ -3,7 +3,7 @@
 component: haproxy
 name: HAProxy
 role: proxy
-versions: '2.0 to 3.4'
+versions: '2.0 to 3.5'
 programs: [haproxy, hapee-lb]
 levels: {DIAG: debug, NOTICE: notice, WARNING: warning, ALERT: error}
 heads:
@@ -62,7 +62,7 @@ messages:
   # Connections, the most frequent lines first.
   - id: connected
     meaning: A client connected to HAProxy; the line does not show which server it got.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: frontend.c
     pattern: 'Connect from (?<peer>\S+:\d+) to (?<local_address>\S+:\d+) \((?<frontend>[^/\s]+)/(?:TCP|HTTP)\)'
     event: proxy.connected
@@ -76,7 +76,7 @@ messages:
       - '<134>Aug 10 21:57:24 haproxy[8]: Connect to unix:1 (postgres_write/TCP)'
   - id: connected_locally
     meaning: A client connected to HAProxy through a Unix socket.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: frontend.c
     pattern: 'Connect to unix:\d+ \((?<frontend>[^/\s]+)/(?:TCP|HTTP)\)'
     event: proxy.connected
@@ -85,7 +85,7 @@ messages:
         fields: {frontend: postgres_write}
   - id: answered_itself
     meaning: HAProxy answered a request itself, such as for its statistics page, a redirect or a load balancer's health probe.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     pattern: '\S+:\d+ \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] \S+ [^/\s]+/<\w+> [-\d/+]+ \d+ \d+ \S+ \S+ [LP]R[-A-Z]{2} '
     contains: ['/200', '/201', '/202', '/203']
@@ -94,7 +94,7 @@ messages:
         real: true
   - id: session_without_server
     meaning: HAProxy turned a client away because the backend had no server.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server><NOSRV>) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>SC) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
     contains: '/-1/'
@@ -106,7 +106,7 @@ messages:
         real: true
   - id: session_not_connected
     meaning: HAProxy could not connect a client to the server, which refused the connection or did not answer.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>[Ss]C) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
     contains: '/-1/'
@@ -118,7 +118,7 @@ messages:
         real: true
   - id: session_queued_too_long
     meaning: HAProxy turned a client away that had waited too long in the queue, because the server had reached its maxconn.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>sQ) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
     contains: '/-1/'
@@ -129,7 +129,7 @@ messages:
         fields: {peer: '127.0.0.1:41010', frontend: postgres_write, backend: postgres_primary, server: '<NOSRV>', duration_ms: '30001', termination: sQ, reason: queue}
   - id: session_ended
     meaning: A TCP session ended; its termination state says who ended it and when.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-?\d+/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>[-A-Za-z]{2}) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
     contains: ['/200', '/201', '/202', '/203']
@@ -148,7 +148,7 @@ messages:
       - '<134>Nov 23 07:12:04 haproxy[14976]: 127.0.0.1:59770 [23/Nov/2026:07:12:04.420] stats stats/<STATS> 0/0/0/0/0 200 38010 - - LR-- 1/1/0/0/0 0/0 "GET / HTTP/1.0"'
   - id: request_ended
     meaning: An HTTP request ended; the first two characters of its termination state say who ended it and when.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     pattern: '(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-?\d+/-?\d+/-?\d+/\+?(?<duration_ms>-?\d+) (?<code>-?\d+) \+?\d+ \S+ \S+ (?<termination>[-A-Za-z]{2})[-A-Za-z]{2} (?:[\d/+]+ [\d/]+ )?'
     private: true
@@ -160,7 +160,7 @@ messages:
         real: true
   - id: session_refused
     meaning: A client's connection to HAProxy failed before its session began, usually in the TLS handshake.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: session.c
     pattern: '\S+:\d+ \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] [^/\s]+/[^:\s]+: '
     contains: ['/200', '/201', '/202', '/203']
@@ -170,7 +170,7 @@ messages:
   # Servers go down. The count of active servers comes with most of these lines, not with all.
   - id: server_down
     meaning: HAProxy marked a server DOWN after failed health checks; it gets no new connections.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
     event: proxy.server_down
@@ -200,7 +200,7 @@ messages:
       - '[WARNING]  (14976) : SIGHUP: Server health/pg1 is DOWN. Conn: 0 act, 0 pend, 0 tot.'
   - id: server_down_plain
     meaning: HAProxy marked a server DOWN. With option log-health-checks, the preceding health check line gives the cause.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN(?=\.)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
     event: proxy.server_down
@@ -216,7 +216,7 @@ messages:
       - '[WARNING]  (14976) : SIGHUP: Server loghc/pg1 is DOWN. Conn: 0 act, 0 pend, 0 tot.'
   - id: server_down_tracked
     meaning: HAProxy marked a server DOWN because the server whose health check it tracks went down.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN via [^/\s]+/\S+?\. (?<active>\d+) active and (?<backup>\d+) backup servers left\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?'
     event: proxy.server_down
@@ -227,7 +227,7 @@ messages:
         real: true
   - id: server_down_operator
     meaning: Somebody manually marked a server DOWN in HAProxy.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN, changed from (?:CLI|Web interface|Lua script)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
     event: proxy.server_down
@@ -238,7 +238,7 @@ messages:
         real: true
   - id: server_down_restored
     meaning: After a reload, HAProxy kept a server DOWN because it was down before.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN, changed from server-state after a reload(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
     event: proxy.server_down
@@ -247,7 +247,7 @@ messages:
         fields: {backend: postgres_primary, server: pg1, active: '0', backup: '0', sessions: '0'}
   - id: server_stopping
     meaning: HAProxy sends no new connections to a server that is stopping; existing ones continue.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is stopping(?:, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?|, changed from [^.]+| via [^/\s]+/\S+?(?=\. |$))?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
     event: proxy.server_down
@@ -259,7 +259,7 @@ messages:
         fields: {backend: tracked, server: pg1, active: '0', backup: '0', reason: drain}
   - id: going_down_unresolved
     meaning: HAProxy took a server out of service because its host name no longer resolves, often the first symptom of a stopped container.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is going DOWN for maintenance \((?<error>[^)]*DNS[^)]*|No IP for server ?|entry removed from SRV record)\)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
     event: proxy.server_down
@@ -270,7 +270,7 @@ messages:
         real: true
   - id: going_down_for_maintenance
     meaning: Somebody put a server into maintenance in HAProxy; it gets no new connections.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is going DOWN for maintenance(?: \([^)]*\)| via [^/\s]+/\S+?(?=\. |$))?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
     event: proxy.server_down
@@ -288,7 +288,7 @@ messages:
       - '<129>Nov 23 07:13:41 haproxy[15763]: Server dns/pgd is going DOWN for maintenance (DNS NX status). 0 active and 0 backup servers left. 0 sessions active, 0 requeued, 0 remaining in queue.'
   - id: down_and_unresolved
     meaning: The host name of a server that was already DOWN no longer resolves.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) was DOWN and now enters maintenance \((?<error>[^)]*DNS[^)]*|No IP for server ?|entry removed from SRV record)\)'
     event: proxy.server_down
@@ -298,7 +298,7 @@ messages:
         fields: {backend: postgres_primary, server: pg1, error: DNS timeout status, reason: dns}
   - id: down_enters_maintenance
     meaning: A server that was already DOWN was put into maintenance.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) was DOWN and now enters maintenance'
     event: proxy.server_down
@@ -308,7 +308,7 @@ messages:
         fields: {backend: postgres_primary, server: pg1, reason: maintenance}
   - id: enters_drain
     meaning: 'HAProxy is draining a server: it gets no new connections, but existing ones continue.'
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) enters drain state(?: \([^)]*\)| via [^/\s]+/\S+?(?=\. |$))?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online)\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?)?'
     event: proxy.server_down
@@ -326,7 +326,7 @@ messages:
   # Servers come up.
   - id: server_up
     meaning: HAProxy marked a server UP after successful health checks; it gets connections again.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
     event: proxy.server_up
@@ -342,7 +342,7 @@ messages:
         fields: {backend: postgres_primary, server: pg1, status: Layer4 check passed, duration_ms: '3', active: '1', backup: '0', reason: check}
   - id: server_up_plain
     meaning: HAProxy marked a server UP. With option log-health-checks, the preceding health check line gives the cause.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP(?=\.)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
     event: proxy.server_up
@@ -355,7 +355,7 @@ messages:
       - '[WARNING]  (14976) : SIGHUP: Server <HTTPCLIENT>/<HTTPSCLIENT> is UP. Conn: 0 act, 0 pend, 0 tot.'
   - id: server_up_tracked
     meaning: HAProxy marked a server UP because the server whose health check it tracks came up.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP via [^/\s]+/\S+?\. (?<active>\d+) active and (?<backup>\d+) backup servers online'
     event: proxy.server_up
@@ -366,7 +366,7 @@ messages:
         real: true
   - id: server_up_operator
     meaning: Somebody manually marked a server UP in HAProxy.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP, changed from (?:CLI|Web interface|Lua script)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
     event: proxy.server_up
@@ -376,7 +376,7 @@ messages:
         fields: {backend: postgres_primary, server: pg1, active: '1', backup: '0', reason: maintenance}
   - id: server_up_restored
     meaning: After a reload, HAProxy kept a server UP because it was up before.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP, changed from server-state after a reload(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
     event: proxy.server_up
@@ -385,7 +385,7 @@ messages:
         fields: {backend: postgres_primary, server: pg1, active: '1', backup: '0'}
   - id: left_maintenance
     meaning: A server left maintenance and is UP again in HAProxy.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP/READY \(leaving (?:forced )?maintenance\)'
     event: proxy.server_up
@@ -401,7 +401,7 @@ messages:
       - '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is DOWN/READY (leaving forced maintenance).'
   - id: resolves_again
     meaning: The host name of a server resolves again. HAProxy treats it as UP until the next health check decides.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) \(''(?<host>[^'']*)''\) is UP/READY \(resolves again\)'
     event: proxy.address_changed
@@ -412,7 +412,7 @@ messages:
         real: true
   - id: left_into_drain
     meaning: A server left maintenance, but gets no new connections.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) (?:\(''[^'']*''\) )?is (?:UP|DOWN)/DRAIN \('
     event: proxy.server_down
@@ -422,7 +422,7 @@ messages:
         fields: {backend: postgres_primary, server: pg1, reason: drain}
   - id: left_maintenance_down
     meaning: A server left maintenance, but is down until its checks succeed.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server [^/\s]+/\S+ (?:\(''[^'']*''\) )?is DOWN/READY \('
     examples:
@@ -430,7 +430,7 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 (''pg1'') is DOWN/READY (resolves again).'
   - id: left_drain
     meaning: A drained server gets connections again.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP \(leaving (?:forced )?drain\)(?:\. (?<active>\d+) active and (?<backup>\d+) backup servers (?:left|online))?'
     event: proxy.server_up
@@ -443,14 +443,14 @@ messages:
         fields: {backend: postgres_primary, server: pg1, active: '1', backup: '0', reason: drain}
   - id: left_drain_down
     meaning: HAProxy stopped draining a server, but the server is DOWN.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server [^/\s]+/\S+ is DOWN \(leaving '
     examples:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is DOWN (leaving drain).'
   - id: remains
     meaning: 'A server stays in maintenance or drain mode: one reason for it has ended, but another still applies.'
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server [^/\s]+/\S+ (?:\(''[^'']*''\) )?(?:resolves again but |is leaving forced \w+ but )?remains in '
     examples:
@@ -460,7 +460,7 @@ messages:
       - line: '<133>Aug 10 21:57:41 haproxy[8]: Server postgres_primary/pg1 is leaving forced drain but remains in drain mode.'
   - id: administratively_ready
     meaning: HAProxy took a server out of maintenance, usually because its host name resolves again.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:Backup )?Server [^/\s]+/\S+ administratively READY'
     examples:
@@ -468,7 +468,7 @@ messages:
         real: true
   - id: address_changed_quoted
     meaning: The host name of a server now resolves to a different address.
-    versions: '3.0-3.4'
+    versions: '3.0-3.5'
     origin: server.c
     pattern: '(?<backend>[^/\s]+)/(?<server>\S+): IP changed from ''[^'']*'' to ''(?<address>[^'']+)'
     contains: ': IP changed from '''
@@ -494,7 +494,7 @@ messages:
   # Backends without servers.
   - id: no_server
     meaning: 'HAProxy has no usable server left in one of its backends: every new connection to it fails.'
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: backend.c
     pattern: '\S+ ''?(?<backend>[^''\s]+)''? has no server available!'
     contains: ' has no server available!'
@@ -515,7 +515,7 @@ messages:
       - '<133>Nov 23 07:12:19 haproxy[14976]: SIGHUP: Proxy postgres_primary has no server available ! Conn: act(FE+BE): 0+0, 0 pend (0 unass), tot(FE+BE): 0+3.'
   - id: states_dumped
     meaning: HAProxy received SIGHUP and listed the state of its servers.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: haproxy.c
     pattern: 'SIGHUP'
     examples:
@@ -527,7 +527,7 @@ messages:
   # Single checks, with option log-health-checks. Health 2/3 UP: two more failures until the server is down.
   - id: check_failed
     meaning: A health check of a server failed; the counter shows how close HAProxy is to marking it DOWN.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: check.c
     pattern: '(?:Health|Agent) check for (?:backup )?server (?<backend>[^/\s]+)/(?<server>\S+) failed, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?(?:, status: (?<value>\d+/\d+) (?<state>\w+))?'
     event: proxy.check_failed
@@ -542,7 +542,7 @@ messages:
         fields: {backend: postgres_primary, server: pg1, status: Layer4 timeout, duration_ms: '3003', value: '2/3', state: UP}
   - id: check_succeeded
     meaning: A health check of a server succeeded; the counter shows how close HAProxy is to marking it UP.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: check.c
     pattern: '(?:Health|Agent) check for (?:backup )?server (?<backend>[^/\s]+)/(?<server>\S+) (?:conditionally )?succeeded, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?(?:, status: (?<value>\d+/\d+) (?<state>\w+))?'
     event: proxy.check_succeeded
@@ -570,7 +570,7 @@ messages:
         real: true
   - id: initializing_worker
     meaning: HAProxy started a worker process, at startup or for a reload.
-    versions: '3.1-3.4'
+    versions: '3.1-3.5'
     origin: mworker.c
     pattern: 'Initializing new worker \((?<pid>\d+)\)'
     event: proxy.starting
@@ -588,7 +588,7 @@ messages:
         fields: {frontend: postgres_write}
   - id: proxy_stopped
     meaning: HAProxy stopped one of its frontends or backends, for a shutdown or a reload.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: proxy.c
     pattern: 'Proxy (?<frontend>\S+) stopped \('
     event: proxy.stopping
@@ -609,7 +609,7 @@ messages:
         fields: {frontend: postgres_primary}
   - id: hard_stopped
     meaning: HAProxy ran out of time for a graceful stop and closed the remaining sessions.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: proxy.c
     pattern: 'Proxy (?<frontend>\S+) hard-stopped \((?<sessions>\d+) remaining'
     event: proxy.stopping
@@ -618,7 +618,7 @@ messages:
         fields: {frontend: postgres_primary, sessions: '1'}
   - id: stop_takes_too_long
     meaning: HAProxy's graceful stop took longer than hard-stop-after, so it is stopping by force.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: proxy.c
     pattern: 'soft-stop running for too long'
     examples:
@@ -633,7 +633,7 @@ messages:
       - line: '<132>Aug 10 21:57:41 haproxy[8]: Enabling backend postgres_primary.'
   - id: worker_ended
     meaning: HAProxy's worker process exited because HAProxy is being stopped.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: mworker.c
     pattern: 'Current worker (?:#\d+ )?\((?<pid>\d+)\) exited with code (?<code>0|130|143)(?!\d)'
     event: proxy.stopping
@@ -648,7 +648,7 @@ messages:
       - '[ALERT]    (14933) : Current worker (15338) exited with code 137 (Killed)'
   - id: worker_died
     meaning: HAProxy's worker process was killed or crashed; all its connections are gone.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: mworker.c
     pattern: 'Current worker (?:#\d+ )?\((?<pid>\d+)\) exited with code (?<code>\d+)(?: \((?<signal>[^)]*)\))?'
     event: proxy.worker_died
@@ -660,7 +660,7 @@ messages:
       - '[ALERT]    (849) : Current worker (864) exited with code 143 (Terminated)'
   - id: former_worker_ended
     meaning: An old HAProxy process from before a reload exited.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: mworker.c
     pattern: 'Former (?:worker|program) '
     examples:
@@ -668,7 +668,7 @@ messages:
         real: true
   - id: exit_on_failure
     meaning: HAProxy is exiting because its worker process died.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: mworker.c
     pattern: 'exit-on-failure: killing every process'
     event: proxy.stopping
@@ -677,7 +677,7 @@ messages:
         real: true
   - id: all_workers_ended
     meaning: All of HAProxy's worker processes have exited, and HAProxy has stopped.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: mworker.c
     pattern: 'All workers exited\. Exiting\.\.\.(?: \((?<code>\d+)\))?'
     event: proxy.stopping
@@ -690,7 +690,7 @@ messages:
         real: true
   - id: master_exiting
     meaning: HAProxy was told to stop.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: mworker.c
     pattern: 'Exiting Master process'
     event: proxy.stopping
@@ -699,7 +699,7 @@ messages:
         real: true
   - id: reloading
     meaning: HAProxy is reloading its configuration.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: mworker.c
     pattern: '(?:Reloading HAProxy|Reexecuting Master process)'
     examples:
@@ -708,7 +708,7 @@ messages:
       - line: '[WARNING]  (1) : Reexecuting Master process'
   - id: loaded
     meaning: HAProxy loaded its configuration successfully.
-    versions: '2.5-3.4'
+    versions: '2.5-3.5'
     origin: haproxy.c
     pattern: 'Loading success\.'
     examples:
@@ -716,7 +716,7 @@ messages:
         real: true
   - id: load_failed
     meaning: HAProxy could not load the new configuration; the old worker process keeps running.
-    versions: '2.5-3.4'
+    versions: '2.5-3.5'
     origin: mworker.c
     pattern: '(?<error>Loading failure!|Failed to load worker)'
     event: fault.configuration
@@ -727,7 +727,7 @@ messages:
         fields: {error: Failed to load worker}
   - id: version
     meaning: HAProxy printed its version or path. It does so before its first other message, so this need not be a start.
-    versions: '2.2-3.4'
+    versions: '2.2-3.5'
     origin: errors.c
     pattern: '(?:haproxy version is|path to executable is) '
     examples:
@@ -739,7 +739,7 @@ messages:
   # Faults of the configuration and of the host.
   - id: unresolved
     meaning: HAProxy could not resolve a server's host name at startup; it disables the server or fails to start.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     pattern: '(?:config : )?(?:parsing )?\[[^\]]+\] ?: ''server (?:(?<backend>[^/'' ]+)/)?(?<server>[^'' ]+)'' ?: could not resolve address ''(?<host>[^'']+)'''
     contains: ': could not resolve address '''
@@ -754,7 +754,7 @@ messages:
         fields: {server: pg1, host: pg1}
   - id: bind_failed
     meaning: HAProxy cannot listen on an address, usually because it is in use or is not on this host (such as a virtual IP held elsewhere).
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: proto_tcp.c
     pattern: '(?:\[[^\]]+\] : )?Starting \S+ (?<frontend>[^\s:]+): (?<error>cannot bind (?:UNIX )?socket(?: \([^)]*\))?)'
     contains: ': cannot bind '
@@ -764,7 +764,7 @@ messages:
         fields: {frontend: postgres_write, error: 'cannot bind socket (Address already in use)'}
   - id: nothing_listens
     meaning: HAProxy is exiting because it could not start a listener.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: haproxy.c
     pattern: '\[\S+\.main\(\)\] (?<error>(?:Some protocols failed to start|No enabled listener found)[^.!(]*)'
     contains: ['Some protocols failed to start', 'No enabled listener found']
@@ -775,7 +775,7 @@ messages:
         fields: {error: Some protocols failed to start their listeners, reason: no_listener}
   - id: limits
     meaning: HAProxy logged a startup warning, usually about resource limits.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: haproxy.c
     pattern: '\[\S+\.main\(\)\] '
     contains: '.main()] '
@@ -783,7 +783,7 @@ messages:
       - line: '[ALERT]    (1) : [haproxy.main()] Cannot raise FD limit to 8233, limit is 4096.'
   - id: no_file_descriptors
     meaning: HAProxy is out of file descriptors and accepts no new connections.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: listener.c
     pattern: 'Proxy (?<frontend>\S+) (?<error>reached (?:process|system) FD limit)'
     event: fault.file_descriptors
@@ -792,7 +792,7 @@ messages:
         fields: {frontend: postgres_write, error: reached process FD limit}
   - id: no_memory
     meaning: HAProxy is out of memory and accepts no new connections.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: listener.c
     pattern: 'Proxy (?<frontend>\S+) reached system memory limit'
     event: fault.out_of_memory
@@ -801,7 +801,7 @@ messages:
         fields: {frontend: postgres_write}
   - id: no_ports
     meaning: HAProxy has no local port left for connections to servers.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: proto_tcp.c
     pattern: 'Connect\(\) failed for (?:backend|server) (?<backend>[^\s/:]+)\S*: (?<error>no free ports)'
     event: fault.other
@@ -810,7 +810,7 @@ messages:
         fields: {backend: postgres_primary, error: no free ports}
   - id: configuration_refused
     meaning: HAProxy's configuration has errors; it does not start, or keeps running with the old one.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: haproxy.c
     pattern: '(?:config : )?(?:\[[^\]]+\] )?(?<error>Fatal errors found in configuration|Error\(s\) found in configuration file)'
     contains: ' found in configuration'
@@ -822,7 +822,7 @@ messages:
         fields: {error: 'Error(s) found in configuration file'}
   - id: configuration_error
     meaning: A line in HAProxy's configuration is invalid.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: cfgparse.c
     levels: [ALERT]
     pattern: '(?:config : )?parsing \[(?<path>[^\]:]+):\d+\] ?: (?<error>.+)'
@@ -832,14 +832,14 @@ messages:
         fields: {path: '/usr/local/etc/haproxy/haproxy.cfg', error: 'unknown keyword ''chek'' in ''backend'' section'}
   - id: diagnostics
     meaning: HAProxy logged a diagnostic hint about its configuration.
-    versions: '2.4-3.4'
+    versions: '2.4-3.5'
     origin: errors.c
     levels: [DIAG]
     examples:
       - line: '[DIAG]     (1) : config : This hides the warnings of the other lines.'
   - id: configuration_hint
     meaning: HAProxy warned about its configuration but accepted it.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: cfgparse.c
     pattern: '(?:config : |parsing \[)'
     examples:
@@ -847,7 +847,7 @@ messages:
       - line: '[WARNING] 136/215823 (2359) : parsing [/etc/haproxy/haproxy.cfg:23] : ''option httplog'' not usable with frontend ''tcp'' (needs ''mode http''). Falling back to ''option tcplog''.'
   - id: logger_failed
     meaning: HAProxy could not send a line to one of its log targets.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     pattern: '(?:sendmsg\(\)/writev\(\)|socket\(\)) failed in logger '
     examples:
@@ -857,7 +857,7 @@ messages:
   # log stdout format raw: no head at all, in a container whose name does not tell HAProxy. Only what routes.
   - id: raw_server_down
     meaning: HAProxy marked a server DOWN; it gets no new connections.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     headless: true
     pattern: '(?:<\d{1,3}>)?(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is DOWN(?:, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?|, changed from [^.]+)?\. (?<active>\d+) active and (?<backup>\d+) backup servers left\.(?: Running on backup\.)?(?: (?<sessions>\d+) sessions active)?'
@@ -870,7 +870,7 @@ messages:
         real: true
   - id: raw_server_up
     meaning: HAProxy marked a server UP; it gets connections again.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: server.c
     headless: true
     pattern: '(?:<\d{1,3}>)?(?:Backup )?Server (?<backend>[^/\s]+)/(?<server>\S+) is UP(?:, reason: (?<status>[^,."]+)(?:, code: (?<code>\d+))?(?:, info: "(?<error>[^"]*)")?(?:, check duration: (?<duration_ms>\d+)ms)?|, changed from [^.]+)?\. (?<active>\d+) active and (?<backup>\d+) backup servers online'
@@ -883,7 +883,7 @@ messages:
         real: true
   - id: raw_no_server
     meaning: 'HAProxy has no usable server left in one of its backends: every new connection to it fails.'
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: backend.c
     headless: true
     pattern: '(?:<\d{1,3}>)?(?:backend|proxy|listen|frontend) (?<backend>\S+) has no server available!'
@@ -895,7 +895,7 @@ messages:
         real: true
   - id: raw_connected
     meaning: A client connected to HAProxy.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: frontend.c
     headless: true
     pattern: '(?:<\d{1,3}>)?Connect from (?<peer>\S+:\d+) to (?<local_address>\S+:\d+) \((?<frontend>[^/\s]+)/(?:TCP|HTTP)\)'
@@ -907,7 +907,7 @@ messages:
         real: true
   - id: raw_session_without_server
     meaning: HAProxy turned a client away because the backend had no server.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     headless: true
     pattern: '(?:<\d{1,3}>)?(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server><NOSRV>) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>SC) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
@@ -919,7 +919,7 @@ messages:
         fields: {peer: '127.0.0.1:41008', frontend: postgres_write, backend: postgres_primary, server: '<NOSRV>', duration_ms: '0', termination: SC, reason: no_server}
   - id: raw_session_not_connected
     meaning: HAProxy could not connect a client to the server, which refused the connection or did not answer.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     headless: true
     pattern: '(?:<\d{1,3}>)?(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>[Ss]C) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
@@ -931,7 +931,7 @@ messages:
         fields: {peer: '192.168.100.8:42496', frontend: postgres_write, backend: postgres_primary, server: pg1, duration_ms: '15002', termination: sC, reason: connect_failed}
   - id: raw_session_queued_too_long
     meaning: HAProxy turned a client away that had waited too long in the queue, because the server had reached its maxconn.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     headless: true
     pattern: '(?:<\d{1,3}>)?(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-1/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>sQ) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'
@@ -943,7 +943,7 @@ messages:
         fields: {peer: '127.0.0.1:41010', frontend: postgres_write, backend: postgres_primary, server: '<NOSRV>', duration_ms: '30001', termination: sQ, reason: queue}
   - id: raw_session_ended
     meaning: A TCP session ended.
-    versions: '2.0-3.4'
+    versions: '2.0-3.5'
     origin: log.c
     headless: true
     pattern: '(?:<\d{1,3}>)?(?<peer>\S+:\d+) \[\d\d/\w{3}/20[0-3]\d:[\d:.]+\] (?<frontend>[^\s~]+)~? (?<backend>[^/\s]+)/(?<server>\S+) -?\d+/-?\d+/\+?(?<duration_ms>-?\d+) \+?\d+ (?<termination>[-A-Za-z]{2}) \d+/\d+/\d+/\d+/\+?\d+ \d+/\d+'

@@ -5,7 +5,7 @@
 component: pgbouncer
 name: PgBouncer
 role: pooler
-versions: '1.12 to 1.25'
+versions: '1.12 to 1.26'
 programs: [pgbouncer]
 levels: {NOISE: debug, DEBUG: debug, LOG: info, WARNING: warning, ERROR: error, FATAL: fatal}
 heads:
@@ -55,7 +55,7 @@ messages:
   # Connections towards the server.
   - id: server_connected
     meaning: PgBouncer opened a connection to PostgreSQL, or to a proxy in front of it, and has not logged in yet.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'new connection to server(?: \(from (?<local_address>[^)\s]+)\))?'
@@ -70,7 +70,7 @@ messages:
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '[2001:db8::7]:5432', local_address: '[2001:db8::8]:59828'}
   - id: server_crashed
     meaning: PostgreSQL, or a proxy in front of it, closed PgBouncer's connection unexpectedly. If this repeats with the same small age, no attempt is getting through.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: server conn crashed\? \(age=(?<age_s>\d+)s?\)'
@@ -89,7 +89,7 @@ messages:
       - '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: server conn crashed? (age=15s)'
   - id: server_gone
     meaning: The server had already closed the connection when PgBouncer tried to use it.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: client.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: server connection closed \(age=(?<age_s>\d+)s?\)'
@@ -100,7 +100,7 @@ messages:
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '15', reason: crashed}
   - id: server_connect_failed
     meaning: 'PgBouncer could not connect: PostgreSQL, or a proxy in front of it, refused the connection or was unreachable.'
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: (?:connect failed|cannot connect|failed connection attempt) \(age=(?<age_s>\d+)s?\)'
@@ -117,7 +117,7 @@ messages:
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '0', reason: connect_failed}
   - id: server_connect_timeout
     meaning: PgBouncer could not connect and log in to the server within server_connect_timeout.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: janitor.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: connect timeout \(age=(?<age_s>\d+)s?\)'
@@ -129,7 +129,7 @@ messages:
         real: true
   - id: server_unresolved
     meaning: PgBouncer could not resolve the server's host name.
-    versions: '1.13-1.25'
+    versions: '1.13-1.26'
     origin: objects.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: server (?:DNS|dns) lookup failed \(age=(?<age_s>\d+)s?\)'
@@ -141,7 +141,7 @@ messages:
         real: true
   - id: server_login_refused
     meaning: PgBouncer closed a server connection because PostgreSQL rejected its login.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: login failed \(age=(?<age_s>\d+)s?\)'
@@ -153,7 +153,7 @@ messages:
         real: true
   - id: server_query_timeout
     meaning: PgBouncer closed a server connection because a query took longer than query_timeout.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: janitor.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: query timeout \(age=(?<age_s>\d+)s?\)'
@@ -165,7 +165,7 @@ messages:
         real: true
   - id: server_lifetime
     meaning: PgBouncer closed a server connection that had reached server_lifetime.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: janitor.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: server lifetime over \(age=(?<age_s>\d+)s?\)'
@@ -176,7 +176,7 @@ messages:
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '3600', reason: lifetime}
   - id: server_idle
     meaning: PgBouncer closed a server connection that had been idle for server_idle_timeout.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: janitor.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: server idle timeout \(age=(?<age_s>\d+)s?\)'
@@ -187,7 +187,7 @@ messages:
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '615', reason: idle}
   - id: server_obsolete
     meaning: PgBouncer closed an outdated server connection after a RECONNECT, a configuration change or a DNS change.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: objects.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: (?:obsolete connection|database configuration changed|connect string changed|database removed) \(age=(?<age_s>\d+)s?\)'
@@ -202,7 +202,7 @@ messages:
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', age_s: '15', reason: obsolete}
   - id: server_closed
     meaning: PgBouncer closed a server connection; the line gives the reason.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: objects.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'closing because: (?<error>.+?) \(age=(?<age_s>\d+)s?\)$'
@@ -230,7 +230,7 @@ messages:
         fields: {pointer: '0x562e437d94f0', database: postgres, user: postgres, peer: '192.168.100.7:5432', error: evicted, age_s: '15', reason: other}
   - id: login_failed_crash
     meaning: PostgreSQL had crashed, and rejected PgBouncer's login while it was recovering.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: server.c
     pattern: '(?:S: login failed|server login failed): (?:[A-Z]+:? )?(?<error>the database system is in recovery mode)'
     event: pooler.login_failed
@@ -241,7 +241,7 @@ messages:
         real: true
   - id: login_failed_full
     meaning: PostgreSQL had no connection left for PgBouncer.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: server.c
     pattern: '(?:S: login failed|server login failed): (?:[A-Z]+:? )?(?<error>(?:sorry, too many clients|too many connections for|remaining connection slots are) .+)'
     event: pooler.login_failed
@@ -251,7 +251,7 @@ messages:
         fields: {error: 'sorry, too many clients already', reason: too_many}
   - id: login_failed
     meaning: PostgreSQL rejected PgBouncer's login with this error.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: server.c
     pattern: '(?:S: login failed|server login failed): (?:[A-Z]+:? )?(?<error>.+)'
     event: pooler.login_failed
@@ -266,7 +266,7 @@ messages:
       - '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: login failed (age=0s)'
   - id: packet_when_idle
     meaning: PostgreSQL sent a message on an idle pooled connection, usually an error just before closing it.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'got packet ''.'' from server when not linked'
@@ -275,7 +275,7 @@ messages:
         real: true
   - id: tls_established
     meaning: PgBouncer established a TLS connection to the server.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: server.c
     heads: [server, server_unzoned, server_old, server_text]
     pattern: 'SSL established: '
@@ -283,7 +283,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 SSL established: TLSv1.3/TLS_AES_256_GCM_SHA384/ECDH=X25519'
   - id: tls_certificate
     meaning: A TLS connection with PgBouncer failed because one side did not accept the other's certificate.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: sbuf.c
     pattern: 'TLS (?:handshake|accept|connect) error: .{0,120}?(?<error>certificate (?:expired|verify failed|unknown|revoked)|bad certificate|unknown ca)'
     event: fault.other
@@ -293,14 +293,14 @@ messages:
         fields: {error: certificate verify failed, reason: certificate}
   - id: tls_failed
     meaning: PgBouncer could not set up TLS on a connection.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: sbuf.c
     pattern: '(?:TLS (?:handshake|accept|connect) error|TLS startup failed|server refused SSL)'
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] WARNING TLS handshake error: handshake failed: error:0A000126:SSL routines::unexpected eof while reading'
   - id: connect_failed
     meaning: PgBouncer could not open a connection to the server; the line gives the reason.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: sbuf.c
     pattern: 'sbuf_connect failed'
     examples:
@@ -309,7 +309,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] WARNING sbuf_connect failed to connect to 192.168.100.7: Connection refused'
   - id: unresolved
     meaning: PgBouncer could not resolve a server's host name.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: dnslookup.c
     pattern: 'DNS lookup failed: (?<host>[^\s:]+)(?:: result=| - )'
     event: fault.name_unresolved
@@ -321,7 +321,7 @@ messages:
   # Clients come and go.
   - id: login_attempt
     meaning: A client is logging in to PgBouncer.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: client.c
     pattern: 'login attempt: db='
     examples:
@@ -332,7 +332,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 login attempt: db=postgres user=postgres tls=no replication=no'
   - id: client_closed
     meaning: A client ended its session in the normal way.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: client.c
     heads: [client, client_unzoned, client_old, client_text]
     pattern: 'closing because: client close request '
@@ -341,7 +341,7 @@ messages:
         real: true
   - id: cancel_closed
     meaning: A connection that only carried a request to cancel a query ended; no client was turned away.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: objects.c
     pattern: 'closing because: (?:cancel request for idle client|successfully sent cancel request) '
     examples:
@@ -349,7 +349,7 @@ messages:
         real: true
   - id: client_vanished
     meaning: 'A client disconnected without ending its session: it gave up, died, or was a health probe.'
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: client.c
     pattern: 'closing because: client unexpected eof '
     examples:
@@ -357,7 +357,7 @@ messages:
         real: true
   - id: client_idle
     meaning: PgBouncer disconnected a client that had been idle for client_idle_timeout.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: janitor.c
     pattern: '(?:closing because|pooler error): client_idle_timeout'
     examples:
@@ -366,7 +366,7 @@ messages:
   # Clients that are sent away.
   - id: wait_timeout
     meaning: PgBouncer disconnected a client that had waited for the server longer than query_wait_timeout or query_timeout.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: janitor.c
     pattern: '(?:closing because|pooler error): (?:query_wait_timeout|query_timeout)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -385,7 +385,7 @@ messages:
       - '2026-11-23 07:14:16.898 UTC [15854] LOG C-0x55e9efdfb620: good/postgres@127.0.0.1:46170 closing because: query timeout (age=3s)'
   - id: login_timeout
     meaning: PgBouncer disconnected a new client because no server connection came up within client_login_timeout.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: janitor.c
     pattern: '(?:closing because|pooler error): client_login_timeout \(server down\)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -397,7 +397,7 @@ messages:
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', reason: login_timeout}
   - id: login_unfinished
     meaning: A client did not finish logging in to PgBouncer in time.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: janitor.c
     pattern: '(?:closing because|pooler error): (?<error>client_login_timeout)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -413,7 +413,7 @@ messages:
       - '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: client_login_timeout (server down) (age=60s)'
   - id: login_failing
     meaning: PgBouncer rejected a client because its last login to the server failed and server_login_retry has not passed yet.
-    versions: '1.17-1.25'
+    versions: '1.17-1.26'
     origin: objects.c
     pattern: '(?:closing because|pooler error): server login has been failing, (?:try again later|cached error: (?<error>.+?)) \(server_login_retry\)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -441,7 +441,7 @@ messages:
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', age_s: '15', reason: server_login}
   - id: server_login_failed
     meaning: PgBouncer disconnected a waiting client because it cannot log in to the server.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: proto.c
     pattern: '(?:closing because|pooler error): server login failed: (?<error>.+?)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -453,7 +453,7 @@ messages:
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', error: invalid server signature, reason: server_login}
   - id: server_refused
     meaning: PostgreSQL rejected PgBouncer's login, so PgBouncer disconnected a waiting client with the same error.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: proto.c
     pattern: '(?:closing because|pooler error): (?<error>the database system is [^(]+?|no pg_hba\.conf entry .+?|password authentication failed for user .+?|(?:role|database) "[^"]*" does not exist|sorry, too many clients already|remaining connection slots are .+?)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -475,7 +475,7 @@ messages:
       - '2025-08-10 21:57:39.244 UTC [1] LOG C-0x562e437743f0: postgres/postgres@192.168.100.9:60898 closing because: password authentication failed (age=0s)'
   - id: too_many
     meaning: PgBouncer rejected a client because a limit on client connections was reached.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: client.c
     pattern: '(?:closing because|pooler error): (?<error>no more connections allowed \(max_client_conn\)|client connections exceeded \(\w+\))(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -488,7 +488,7 @@ messages:
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', error: 'client connections exceeded (max_user_client_connections)', age_s: '15', reason: too_many}
   - id: no_database
     meaning: A client asked for a database that PgBouncer does not know or that is disabled.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: client.c
     pattern: '(?:closing because|pooler error): (?<error>no such database: .+?|database ".*" is disabled|database does not allow connections: .+?)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -502,7 +502,7 @@ messages:
         real: true
   - id: authentication
     meaning: A client failed to authenticate to PgBouncer.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: client.c
     pattern: '(?:closing because|pooler error): (?<error>(?:"trust" |password |SASL |PAM |LDAP |GSSAPI |certificate )authentication failed|no such user|login rejected|unix socket login rejected|TLS certificate name mismatch|TLS connection required)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -521,7 +521,7 @@ messages:
       - '2021-03-10 19:18:07.736 MSK [63738] WARNING C-0x2675d78: pgbouncer/pgbouncer@[::1]:57584 pooler error: password authentication failed for user "pgbouncer"'
   - id: client_cut
     meaning: A client lost its session because PgBouncer's connection to the server broke.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: objects.c
     pattern: '(?:closing because|pooler error): server (?:conn crashed\?|connection closed)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -537,7 +537,7 @@ messages:
       - '2025-08-10 21:57:39.244 UTC [1] LOG S-0x562e437d94f0: postgres/postgres@192.168.100.7:5432 closing because: server conn crashed? (age=15s)'
   - id: turned_away
     meaning: PgBouncer disconnected a client because it is shutting down.
-    versions: '1.23-1.25'
+    versions: '1.23-1.26'
     origin: client.c
     pattern: '(?:closing because|pooler error): (?:pooler is shutting down|server shutting down)(?: \(age=(?<age_s>\d+)s?\))?$'
     event: pooler.client_failed
@@ -549,7 +549,7 @@ messages:
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', reason: shutting_down}
   - id: client_failed
     meaning: PgBouncer disconnected a client; the line gives the reason.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: objects.c
     pattern: 'closing because: (?<error>.+?) \(age=(?<age_s>\d+)s?\)$'
     event: pooler.client_failed
@@ -568,7 +568,7 @@ messages:
         fields: {pointer: '0x562e437743f0', database: postgres, user: postgres, peer: '192.168.100.9:60898', error: admin forced disconnect, age_s: '15', reason: other}
   - id: client_told
     meaning: PgBouncer sent this error to a client and disconnected it.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: objects.c
     pattern: 'pooler error: (?<error>.+)'
     event: pooler.client_failed
@@ -579,7 +579,7 @@ messages:
         real: true
   - id: reserve_used
     meaning: Clients have waited too long for a pooled connection, so PgBouncer is using its reserve pool.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: objects.c
     pattern: 'taking connection from reserve_pool'
     event: fault.connections_exhausted
@@ -590,7 +590,7 @@ messages:
         real: true
   - id: login_echo
     meaning: PgBouncer logged a problem with a client's login or startup parameters.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: client.c
     pattern: '(?:login failed: db=|no such user: |unsupported startup parameter: |ignoring startup parameter: )'
     examples:
@@ -600,7 +600,7 @@ messages:
         real: true
   - id: database_registered
     meaning: PgBouncer added a database on demand that is not in its configuration, or dropped one.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: objects.c
     pattern: '(?:registered new auto-database|dropping database '')'
     examples:
@@ -610,7 +610,7 @@ messages:
   # The life of the process.
   - id: stats
     meaning: PgBouncer logged its average traffic over the last stats_period.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: stats.c
     pattern: 'stats: \d+ xacts/s'
     examples:
@@ -619,7 +619,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG stats: 1 xacts/s, 1 queries/s, 0 client parses/s, 0 server parses/s, 0 binds/s, in 97 B/s, out 161 B/s, xact 2104 us, query 2104 us, wait 401 us'
   - id: started
     meaning: PgBouncer started.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: main.c
     pattern: 'process up: (?:PgBouncer|pgbouncer) (?<version>[^\s,]+)'
     event: pooler.starting
@@ -629,7 +629,7 @@ messages:
         real: true
   - id: startup_notes
     meaning: PgBouncer logged its limits or listening sockets at startup.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: pooler.c
     pattern: '(?:kernel file descriptor limit: |File descriptor limit: |listening on |sockets? passed from service manager)'
     examples:
@@ -641,7 +641,7 @@ messages:
         real: true
   - id: stopping
     meaning: PgBouncer received a signal to stop. Depending on the signal and version, it exits at once or waits for open connections.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: main.c
     pattern: 'got SIG(?:INT|TERM|QUIT)(?:,| while )'
     event: pooler.stopping
@@ -662,7 +662,7 @@ messages:
         fields: {reason: signal}
   - id: stopped
     meaning: PgBouncer is exiting because its last connection has closed, or because it was stopped during a takeover or suspend.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: janitor.c
     pattern: '(?:(?:server|client) connections dropped, exiting|(?:takeover|suspend) was in progress, going down immediately)'
     event: pooler.stopping
@@ -674,7 +674,7 @@ messages:
         fields: {reason: other}
   - id: shutdown_command
     meaning: Somebody told PgBouncer to shut down.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: admin.c
     pattern: 'SHUTDOWN(?: \w+)? command issued'
     event: pooler.stopping
@@ -687,7 +687,7 @@ messages:
         fields: {reason: admin}
   - id: paused
     meaning: 'Somebody stopped traffic through PgBouncer: new queries wait, or are refused after DISABLE and KILL.'
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: admin.c
     pattern: '(?<action>PAUSE|SUSPEND|DISABLE|KILL)(?: ''(?<database>.*)'')? command issued'
     event: pooler.paused
@@ -706,7 +706,7 @@ messages:
         real: true
   - id: resumed
     meaning: Somebody resumed traffic through PgBouncer.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: admin.c
     pattern: '(?<action>RESUME|ENABLE)(?: ''(?<database>.*)'')? command issued'
     event: pooler.resumed
@@ -719,7 +719,7 @@ messages:
         real: true
   - id: command_refused_for_database
     meaning: PgBouncer refused the preceding command on its console, which therefore changed nothing.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: admin.c
     heads: [process, process_unzoned, process_old, process_text]
     pattern: '(?<error>(?:no such database|cannot \w+ admin db): (?<database>.+))$'
@@ -731,7 +731,7 @@ messages:
         fields: {error: 'cannot pause admin db: pgbouncer', database: pgbouncer}
   - id: resume_refused
     meaning: PgBouncer refused the preceding RESUME, which must name the same database as the command that it undoes.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: admin.c
     heads: [process, process_unzoned, process_old, process_text]
     pattern: '(?<error>pooler is not paused(?:/suspended)?|database (?<database>.+) is not paused)$'
@@ -746,7 +746,7 @@ messages:
         fields: {error: database shop is not paused, database: shop, action: RESUME}
   - id: paused_by_signal
     meaning: PgBouncer received SIGUSR1 and is pausing all traffic.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: main.c
     pattern: 'got SIGUSR1, pausing'
     event: pooler.paused
@@ -756,7 +756,7 @@ messages:
         fields: {action: PAUSE}
   - id: resumed_by_signal
     meaning: PgBouncer received SIGUSR2 and resumed traffic.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: main.c
     pattern: 'got SIGUSR2, continuing from '
     event: pooler.resumed
@@ -766,14 +766,14 @@ messages:
         fields: {action: RESUME}
   - id: signal_without_effect
     meaning: PgBouncer received a signal to pause or resume, but it had no effect.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: main.c
     pattern: 'got SIGUSR[12], but '
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG got SIGUSR1, but already paused/suspended'
   - id: reloading
     meaning: PgBouncer is reloading its configuration.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: main.c
     pattern: 'got SIGHUP, re-reading config'
     examples:
@@ -781,7 +781,7 @@ messages:
         real: true
   - id: commands
     meaning: Somebody ran a command on PgBouncer's admin console that does not pause traffic.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: admin.c
     pattern: '(?:RELOAD|RECONNECT|WAIT_CLOSE|KILL_CLIENT)(?: [^'']\S*| ''[^'']*'')? command issued'
     examples:
@@ -798,7 +798,7 @@ messages:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG disko over, going background'
   - id: no_file_descriptors
     meaning: PgBouncer is out of file descriptors and accepts no new clients.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: pooler.c
     pattern: 'accept\(\) failed: (?<error>Too many open files.*)'
     event: fault.file_descriptors
@@ -807,7 +807,7 @@ messages:
         fields: {error: Too many open files}
   - id: accept_failed
     meaning: PgBouncer could not accept a client's connection.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: pooler.c
     pattern: 'accept\(\) failed: (?<error>.+)'
     event: fault.other
@@ -818,14 +818,14 @@ messages:
       - '2025-08-10 21:57:39.244 UTC [1] ERROR accept() failed: Too many open files'
   - id: accept_rests
     meaning: PgBouncer briefly stops accepting connections because accepting one failed.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: pooler.c
     pattern: 'trying to sleep a bit'
     examples:
       - line: '2025-08-10 21:57:39.244 UTC [1] LOG trying to sleep a bit'
   - id: takeover_failed
     meaning: A new PgBouncer process could not take over from the old one, which keeps running.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: takeover.c
     levels: [FATAL]
     pattern: '@\S+ in function takeover_(?:init|login_failed)\(\): (?<error>.+)'
@@ -837,7 +837,7 @@ messages:
         real: true
   - id: fatal_at
     meaning: PgBouncer is exiting because of an internal error.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: util.c
     levels: [FATAL]
     pattern: '@\S+ in function \w+\(\): (?<error>.+)'
@@ -849,7 +849,7 @@ messages:
         fields: {error: 'put_in_order: found existing elem', reason: fatal}
   - id: fatal
     meaning: PgBouncer hit a fatal error and is exiting or cannot start.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: main.c
     levels: [FATAL]
     event: pooler.stopping
@@ -861,7 +861,7 @@ messages:
         fields: {reason: fatal}
   - id: verbose
     meaning: This is a debug message from PgBouncer.
-    versions: '1.12-1.25'
+    versions: '1.12-1.26'
     origin: util.c
     levels: [DEBUG, NOISE]
     examples:

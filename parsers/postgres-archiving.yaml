@@ -2,7 +2,7 @@
 component: postgresql
 name: PostgreSQL
 role: server
-versions: "13 to 18"
+versions: "13 to 19"
 
 messages:
   - id: pgbackrest_push_failed
@@ -44,7 +44,7 @@ messages:
       - {line: 'ERROR: [045]: WAL file ''000000030000001200000004'' already exists in the repo1 archive with a different checksum', fields: {code: '045', error: 'WAL file ''000000030000001200000004'' already exists in the repo1 archive with a different checksum'}}
   - id: backup_awaits_archive
     meaning: A base backup is still waiting for its WAL to be archived and is unusable until then; archiving is slow or stuck.
-    versions: "10 to 18"
+    versions: "10 to 19"
     origin: xlogfuncs.c, pg_basebackup
     pattern: '(?<error>(?:pg_backup_stop |pg_stop_backup )?still waiting for all required WAL segments to be archived) \(\d+ seconds elapsed\)'
     contains: 'still waiting for all required WAL segments'

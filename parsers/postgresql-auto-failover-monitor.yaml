@@ -2,7 +2,7 @@
 component: postgresql
 name: PostgreSQL
 role: server
-versions: "13 to 18"
+versions: "13 to 19"
 
 messages:
   - id: monitor_asked
