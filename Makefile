@@ -145,9 +145,10 @@ lab: build       ## run the cluster in network namespaces and print its log as c
 	lab/lab install --patroni $(or $(PATRONI),5.0.0) --tools
 	lab/lab up --patroni $(or $(PATRONI),5.0.0)
 
-chaos: build     ## play random faults on random stacks, four side by side, and compare with the observer (root; SEEDS='1 2 3 4', ONE_FAULT=1, EVERYDAY=1, SITE=1)
+chaos: build     ## play random faults on random stacks, four side by side, and compare with the observer (root; SEEDS='1 2 3 4', ONE_FAULT=1, EVERYDAY=1, SITE=1, PATRONI=5.0.0)
 	@scripts/setup chaos $(if $(SITE),sites)
-	lab/lab chaos -o .build/chaos $(if $(ONE_FAULT),--one-fault) $(if $(EVERYDAY),--everyday) $(if $(SITE),--site) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 4))
+	lab/lab chaos -o .build/chaos $(if $(ONE_FAULT),--one-fault) $(if $(EVERYDAY),--everyday) $(if $(SITE),--site) \
+	  $(addprefix --patroni ,$(PATRONI)) $(or $(SEEDS),$(shell shuf -i 1-99999 -n 4))
 
 parts: build-tests ## count how often a part of the logs contradicts the whole, in the recordings of make chaos (RUNS=FOLDER)
 	rm -rf .build/parts && mkdir .build/parts

@@ -188,8 +188,8 @@ def record_all(record_seed: Callable[[int], bool], seeds: list[int], jobs: int) 
     return all(recorded)
 
 
-def record(seed: int, folder: Path, programme: Programme) -> bool:
-    lab = StackLab(stacks.choose_varied(seed))
+def record(seed: int, folder: Path, programme: Programme, patroni: str | None) -> bool:
+    lab = StackLab(stacks.with_patroni(stacks.choose_varied(seed), seed, patroni))
     return record_run(lab, seed, moments(lab, seed, programme), folder)
 
 

@@ -1,6 +1,7 @@
 """The command line of lab/lab."""
 import argparse
 import os
+import re
 import shlex
 import signal
 import subprocess
@@ -70,6 +71,8 @@ def parser():
                        help="add a second proxy, more clients and other applications to each stack, and break these too")
     kinds.add_argument("--operation", action="append", choices=everyday.NAMES, metavar="VERB:PLACE",
                        help=f"play this everyday operation; repeat it for further ones: {', '.join(everyday.NAMES)}")
+    storm.add_argument("--patroni", type=release, metavar="VERSION",
+                       help=f"default: a scenario's own version, and for a seed one of {', '.join(stacks.PATRONI_VERSIONS)}")
     storm.add_argument("--jobs", type=int, default=4, help="how many runs go side by side; default: %(default)s")
     storm.add_argument("--all-orders", action="store_true", help="score the log in every order of Compose, not only in the seed's")
     storm.add_argument("--final", action="store_true", help="score only the report on each whole log, not those on its cuts and parts")
@@ -100,6 +103,13 @@ def parser():
     install.add_argument("--tools", action="store_true", help="PostgreSQL 16 and 18, etcd 3.5")
     install.set_defaults(run=run_install)
     return top
+
+
+def release(text: str) -> str:
+    """It names a folder, and goes into a requirement of pip."""
+    if not re.fullmatch(r"\d+(\.\d+)+\w*", text):
+        raise argparse.ArgumentTypeError(f"{text!r} is not a version such as {Options.patroni}")
+    return text
 
 
 def add_up(commands):
@@ -240,15 +250,15 @@ def run_chaos(arguments: argparse.Namespace) -> int:
     failscope, is_recorded = programs.failscope(), True
     if arguments.seeds:
         require_root()
-        prepare_stacks(arguments.seeds, arguments.site)
+        prepare_stacks([stacks.with_patroni(stacks.choose_varied(seed), seed, arguments.patroni) for seed in arguments.seeds], arguments.site)
         programme = chaos.Programme(arguments.one_fault, [] if arguments.everyday else arguments.operation)
         record = site_recording.record if arguments.site else partial(chaos.record, programme=programme)
-        is_recorded = chaos.record_all(partial(record, folder=arguments.output), arguments.seeds, arguments.jobs)
+        is_recorded = chaos.record_all(partial(record, folder=arguments.output, patroni=arguments.patroni), arguments.seeds, arguments.jobs)
     if arguments.scenarios is not None:
         require_root()
-        names = arguments.scenarios or drill.USUAL
-        install_what_is_missing({scenario.Scenario.load(name).options.patroni for name in names})
-        drill.play(names, arguments.output)
+        scenarios = [scenario.Scenario.load(name, arguments.patroni) for name in arguments.scenarios or drill.USUAL]
+        install_what_is_missing({one.options.patroni for one in scenarios})
+        drill.play(scenarios, arguments.output)
     results = [drill.report(arguments.output) == 0] if any(arguments.output.glob("*/live.log")) else []
     if not results or scoreboard.recordings(arguments.output):
         results.append(scoreboard.compare(failscope, arguments.output, arguments.all_orders, arguments.accept, arguments.final))
@@ -302,15 +312,15 @@ def named_faults(texts: list[str], lacking: list[str]) -> list[list[seeds.Fault]
     return named
 
 
-def prepare_stacks(chosen_seeds: list[int], are_sites: bool) -> None:
-    install_what_is_missing({Options().patroni})
+def prepare_stacks(chosen: list[stacks.Stack], are_sites: bool) -> None:
+    install_what_is_missing({stack.options.patroni for stack in chosen})
     for program in (programs.KEEPALIVED, programs.NGINX, programs.REDIS) if are_sites else ():
         programs.existing(program, "scripts/setup sites")
     for jar in programs.JARS:
         programs.existing(jar, "scripts/setup chaos")
-    if any(stacks.choose_varied(seed).dcs == "consul" for seed in chosen_seeds):
+    for version in {stack.options.patroni for stack in chosen if stack.dcs == "consul"}:
         programs.install_consul()
-        programs.install_consul_library(Options().patroni)
+        programs.install_consul_library(version)
 
 
 def run_form(arguments):
@@ -332,7 +342,7 @@ def run_down(arguments):
 
 def install_what_is_missing(versions):
     """The versions of Patroni that are played, and the tools beside them."""
-    missing = sorted(version for version in versions if not programs.environment(version).is_dir())
+    missing = sorted(version for version in versions if not (programs.environment(version) / "bin/patroni").exists())
     has_tools = programs.environment("tools").is_dir()
     if missing or not has_tools:
         run_install(argparse.Namespace(patroni=missing, tools=not has_tools))

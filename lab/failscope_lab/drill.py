@@ -5,18 +5,16 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from . import accuracy, journal, programs, recorder
-from .scenario import Scenario
 
 # Faults of different kinds: an end, a freeze, a network, a store, a disk, a pooler, an operator, a replica.
 USUAL = ["sync-failover", "postgres-frozen", "patroni-frozen-short", "failsafe-partition", "etcd-loss", "disk-full-replica",
          "connections-idle", "pooler-frozen", "scheduled-switchover", "replica-restarted"]
 
 
-def play(names, folder):
+def play(scenarios, folder):
     """Records each scenario into a folder of its own below `folder`, with the reports on it."""
     failscope = programs.failscope()
-    for name in names:
-        scenario = Scenario.load(name)
+    for scenario in scenarios:
         output = Path(folder) / scenario.name
         document = recorder.record(scenario, output, watch=lambda lab, where: reading_along(failscope, lab, where))
         analyze(failscope, output)

@@ -104,4 +104,5 @@ def install_consul_library(patroni_version: str) -> None:
 def make_environment(name, *packages):
     path = environment(name)
     subprocess.run([SYSTEM_PYTHON, "-m", "venv", path], check=True)
-    subprocess.run([path / "bin/pip", "install", "--quiet", *packages], check=True)
+    if subprocess.run([path / "bin/pip", "install", "--quiet", *packages]).returncode:
+        raise Missing(f"pip could not install {' '.join(packages)}")

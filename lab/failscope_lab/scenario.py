@@ -29,11 +29,12 @@ class Scenario:
     end: float = 15.0
 
     @classmethod
-    def load(cls, name):
+    def load(cls, name, patroni=None):
+        """`patroni` replaces the scenario's own version."""
         path = Path(name) if name.endswith(".toml") else FOLDER / f"{name}.toml"
         with open(path, "rb") as handle:
             content = tomllib.load(handle)
-        options = Options.from_mapping({"name": path.stem[:24]} | content.pop("cluster", {}))
+        options = Options.from_mapping({"name": path.stem[:24]} | content.pop("cluster", {}) | ({"patroni": patroni} if patroni else {}))
         return cls(name=path.stem, options=options, **content)
 
 

@@ -59,6 +59,8 @@ BACKENDS = {("primary", "replicas"): 5, ("master", "replica"): 3, ("postgres_wri
             ("postgres", "standbys"): 4, ("production", "standby"): 2, ("pg_5000", "pg_5001"): 1}
 # ttl, loop_wait and retry_timeout, within Patroni's rule.
 TIMINGS = {(30, 10, 10): 4, (20, 4, 7): 1, (40, 10, 10): 1}
+# One release of each major version.
+PATRONI_VERSIONS = ["3.3.11", "4.1.6", Options.patroni]
 WRITE_PORT, READ_PORT, POOLER_PORT = 5000, 5001, 6432
 # Lower seeds keep the stacks and faults with which they were recorded.
 FIRST_VARIED_SEED = 10_000
@@ -115,7 +117,8 @@ class Stack:
         traits = {"supervisord": self.is_supervised, "Patroni log files": self.patroni_log == "files",
                   "tcp-check": self.proxy.check == "tcp-check", "resolvers": self.proxy.resolves,
                   "Consul debug log": self.consul_log_level == "DEBUG", f"neighbour {self.options.neighbour}": self.options.neighbour}
-        return (f"{len(self.names)} members ({self.names[first]} as {self.prefixes[first]}), {len(self.options.dcs)} {self.dcs}, "
+        return (f"{len(self.names)} members ({self.names[first]} as {self.prefixes[first]}), Patroni {self.options.patroni}, "
+                f"{len(self.options.dcs)} {self.dcs}, "
                 f"server log {self.server_log}, proxy log {self.proxy.log}{', read backend' if self.proxy.read_backend else ''}, "
                 f"pooler {self.pooler}, {client}, {self.order}" + "".join(f", {trait}" for trait, has in traits.items() if has))
 
@@ -159,6 +162,11 @@ def choose_varied(seed: int) -> Stack:
     for name, vary in (("traits", vary_setup), ("totals", vary_client), ("neighbour", vary_neighbour), ("dcs", vary_dcs)):
         stack = vary(stack, random.Random(f"{name} {seed}"))
     return stack
+
+
+def with_patroni(stack: Stack, seed: int, version: str | None) -> Stack:
+    """Without a version, the seed draws one, with dice of its own."""
+    return replace(stack, options=replace(stack.options, patroni=version or random.Random(f"patroni {seed}").choice(PATRONI_VERSIONS)))
 
 
 def vary_setup(stack: Stack, dice: random.Random) -> Stack:

@@ -10,6 +10,8 @@ from clients import neighbour
 from failscope_lab import chaos, printing, scoring, stacks
 from failscope_lab.cluster import LAB
 from failscope_lab.journal import LIFECYCLE, Line
+from failscope_lab.options import Options
+from failscope_lab.scenario import Scenario
 from failscope_lab.stack_lab import without_observer
 
 STACKS = [stacks.choose(seed) for seed in range(1000)]
@@ -65,6 +67,17 @@ class Variations(unittest.TestCase):
             self.assertEqual(len(stack.options.dcs), len(plain.options.dcs))
             with_etcd = stacks.with_services(stack, replace(stack.options, dcs=plain.options.dcs, neighbour=""))
             self.assertEqual(replace(with_etcd, client=plain.client, dcs="etcd", consul_log_level="INFO"), plain)
+
+    def test_patroni_is_drawn_among_the_major_versions_and_changes_nothing_else(self) -> None:
+        drawn = [stacks.with_patroni(stack, seed, None) for seed, stack in enumerate(VARIED, stacks.FIRST_VARIED_SEED)]
+        for major in "345":
+            self.assertAlmostEqual(sum(f"Patroni {major}." in str(stack) for stack in drawn) / len(drawn), 1 / 3, delta=0.05)
+        self.assertEqual([stacks.with_patroni(stack, 0, Options.patroni) for stack in drawn], VARIED)
+
+    def test_a_named_version_replaces_that_of_a_scenario(self) -> None:
+        own, named = Scenario.load("sync-failover"), Scenario.load("sync-failover", "4.0.11")
+        self.assertEqual(own.options.patroni, "3.3.6")
+        self.assertEqual(named, replace(own, options=replace(own.options, patroni="4.0.11")))
 
     def test_every_neighbour_is_chosen_and_sometimes_fails(self) -> None:
         self.assertEqual({stack.options.neighbour for stack in VARIED}, {"", *neighbour.WORDINGS})

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from pathlib import Path
 
-from .. import chaos, history, story
+from .. import chaos, history, stacks, story
 from . import layout, programme
 from .lab import SiteLab
 
@@ -17,8 +17,9 @@ RECOVERY_PATIENCE = 35.0
 LEDGER_GAPS = {"application": chaos.CLIENT_GAP, "reader": 2 * chaos.CLIENT_GAP}
 
 
-def record(seed: int, folder: Path) -> bool:
-    lab = SiteLab(layout.choose(seed))
+def record(seed: int, folder: Path, patroni: str | None) -> bool:
+    site = layout.choose(seed)
+    lab = SiteLab(replace(site, stack=stacks.with_patroni(site.stack, seed, patroni)))
     return chaos.record_run(lab, seed, moments(lab, seed), folder)
 
 
