@@ -995,19 +995,19 @@ messages:
     pattern: '(?:Local [a-z ]{8,15} in the current|(?:Switchover|Manual failover|Failover) to the requested) site (?<value>.{1,200}?) is possible, while my site is '
     contains: ' is possible, while my site is '
     event: candidate.refused
-    set: {reason: not_healthiest, setting: site}
+    set: {reason: site, setting: site}
     examples:
-      - {line: '2025-08-10 21:57:43,740 INFO: Local failover in the current site east is possible, while my site is west', fields: {value: east, reason: not_healthiest, setting: site}}
-      - {line: '2025-08-10 21:57:43,740 INFO: Switchover to the requested site west is possible, while my site is None', fields: {value: west, reason: not_healthiest, setting: site}}
+      - {line: '2025-08-10 21:57:43,740 INFO: Local failover in the current site east is possible, while my site is west', fields: {value: east, reason: site, setting: site}}
+      - {line: '2025-08-10 21:57:43,740 INFO: Switchover to the requested site west is possible, while my site is None', fields: {value: west, reason: site, setting: site}}
   - id: site_left_to_others
     meaning: No member of the requested site can take over. This member is in the site that is to be left, so it leaves the leader lock to one in a third site.
     versions: ">=5.0.0"
     origin: patroni/ha.py
     pattern: '(?:switchover|manual failover|failover) to the requested site (?<value>.{1,200}?) is not possible, I am in the last leader''s site '
     event: candidate.refused
-    set: {reason: not_healthiest, setting: site}
+    set: {reason: site, setting: site}
     examples:
-      - {line: '2025-08-10 21:57:43,740 INFO: switchover to the requested site west is not possible, I am in the last leader''s site east, prefer failover to a remote site', fields: {value: west, reason: not_healthiest, setting: site}}
+      - {line: '2025-08-10 21:57:43,740 INFO: switchover to the requested site west is not possible, I am in the last leader''s site east, prefer failover to a remote site', fields: {value: west, reason: site, setting: site}}
   - id: site_without_candidate
     meaning: No member in the last leader's site can take over, so this member in another site competes for the leader lock.
     versions: ">=5.0.0"

@@ -438,7 +438,7 @@ messages:
     versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: 'Switchover failed, details: (?<code>\d+), (?<error>.{1,400})$'
+    pattern: 'Switchover (?:failed|result unknown), details: (?<code>\d+), (?<error>.{1,400})$'
     event: operator.answered
     set: {action: switchover, state: failed}
     examples:
@@ -459,7 +459,7 @@ messages:
     versions: "1.6-5.0"
     origin: patroni/ctl.py
     headless: true
-    pattern: 'Failover failed, details: (?<code>\d+), (?<error>.{1,400})$'
+    pattern: 'Failover (?:failed|result unknown), details: (?<code>\d+), (?<error>.{1,400})$'
     event: operator.answered
     set: {action: failover, state: failed}
     examples:

@@ -65,7 +65,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   /// The member does not take the free lock.
   ///
   /// `reason`: `not_healthiest`, `lag`, `timeline`, `tag`, `watchdog`, `sync`, `no_position`, `priority`,
-  /// `pre_promote`, `lost_race`, `primary_alive`, `peer_ahead`, `not_allowed`, `quorum`, `paused`, `waiting`;
+  /// `pre_promote`, `lost_race`, `primary_alive`, `peer_ahead`, `not_allowed`, `quorum`, `paused`, `waiting`, `site`;
   /// `member` (the other one), `timeline`, `old_timeline`.
   case candidateRefused = "candidate.refused"
   /// The member finds another member ineligible as leader. `member`, `reason` as above.

@@ -39,7 +39,7 @@ public enum StatedState: String, FieldWord {
 
 /// What was ordered, or what an agent is busy with.
 public enum Action: String, FieldWord {
-  case bootstrap, failover, pause, promote, recovery, reinit, restart, resume, start, switchover, voters
+  case bootstrap, failover, pause, promote, promotion, recovery, reinit, restart, resume, start, switchover, voters
   case other
 }
 

@@ -8,7 +8,8 @@ public enum Reason: String, FieldWord {
     idle, immediate, inconsistent, joined, keepalive, key, killed, lag, leader, lifetime, lock, maintenance, memory,
     missing, narrowed, obsolete, page, parameters, password, paused, pool, preempted, priority, processes, promotion,
     queue, quorum, recovery, refused, removed, renamed, replaced, required, reserved, reset, rewind, rights, role,
-    running, sequence, session, shutdown, signal, stale, start, statement, storage, sync, tag, target, terminated, time,
+    running, sequence, session, shutdown, signal, site, stale, start, statement, storage, sync, tag, target, terminated,
+    time,
     timeline, timeout, tracked, unit, unreachable, unsafe, user, version, waiting, wal, watchdog, wraparound
   case addressFault = "address_fault"
   case agentLimit = "agent_limit"

@@ -56,7 +56,7 @@ extension FindingDetectors {
   /// Reasons that say more than that another member is healthier, the most specific first.
   private static let relevant: [Reason] = [
     .lag, .timeline, .tag, .notAllowed, .watchdog, .sync, .noPosition, .quorum, .prePromote, .paused,
-    .primaryAlive, .peerAhead, .priority,
+    .primaryAlive, .peerAhead, .priority, .site,
   ]
 
   private func words(of member: String, _ line: Occurrence) -> String {
@@ -78,6 +78,7 @@ extension FindingDetectors {
     case .primaryAlive: return "\(member) sees that \(other) still runs as primary"
     case .peerAhead: return "\(member) has less WAL than \(other)"
     case .priority: return "\(member) has a lower failover_priority than \(other)"
+    case .site: return "\(member) leaves the lead to the site \(line[.value] ?? "that Patroni prefers")"
     default: return "\(member) is not fit to lead"
     }
   }

@@ -14,7 +14,7 @@ extension Conditions {
     let since = log.occurrences.of(kinds, member: member).reversed().prefix { $0[.action] == action }.last ?? last
     let task =
       switch last.action {
-      case .promote: "its promotion has not ended"
+      case .promote, .promotion: "its promotion has not ended"
       case _ where last.kind == .serverCrashRecovery: "PostgreSQL is in crash recovery"
       case _ where last.shows(.taskStarts): "PostgreSQL is still starting"
       case _ where last.shows(.taskRestarts): "PostgreSQL is still restarting"

@@ -109,10 +109,9 @@ extension WaitList {
     let hasLock = facts.tracks.manager.hasLock
     let race = milestones.lockFreeAt.map { Window(from: $0, to: milestones.leaderElectedAt) }
     let refusals = race.flatMap { facts.episode(.declinedElection, of: facts.change?.newPrimary, in: $0) }
-    // Only a postponed race counts down.
-    if refusals?.named(.durationSeconds).isEmpty == false {
+    if refusals?.named(.setting).contains("primary_race_backoff") == true {
       return Wait(.election, after: [.lockFree], until: milestones.leaderElectedAt, "primary_race_backoff to pass") {
-        "Nobody held the leader lock, but Patroni puts off the election while WAL still arrives from the old primary."
+        "Nobody held the leader lock, but Patroni puts off the election for one round, and for longer while WAL still arrives."
       }
     }
     if refusals?.seconds ?? 0 >= PatroniDefaults.loopWait {
