@@ -19,10 +19,7 @@ extension ClientOutage {
       }
       let isRepaired = lastReturn.map { $0 > window.from } ?? false
       let retries = failures.count { !$0.hasTime && $0.shows(.connectionError) }
-      // A client that logs failures more often than successes is silent once it works again.
-      let endsWithRepair: Bool = isRepaired && lastReturn.map { last.at <= $0 + ProxyTime.checks } == true
-      let worksSilently: Bool = endsWithRepair && failures.count > 1 && rhythm > failures.pace + Slack.step
-      let lull: Double = worksSilently ? failures.pace + Slack.stamp : max(failures.lull, [Occurrence].usualPause)
+      let lull = max(failures.lull, [Occurrence].usualPause)
       let hasGivenUp = logEnd > last.at + lull || outsiders.clients[last.source]?.hasFinished == true
       if last.shows(.goodTotal), isRepaired {
         outage.heardUntil = first.at

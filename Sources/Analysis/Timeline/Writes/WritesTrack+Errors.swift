@@ -70,7 +70,9 @@ extension WritesTrack {
     if isOutage, !isWithin { return insertOutage(shownBy: alone, goesOn: goesOn) }
     if !isUnclear { share(run, among: near, isWithin: isWithin) }
     if isWithin, reach?.to == nil || !goesOn || hasWritten(after: run) { return }
-    if isOutage { return insertOutage(Window(from: alone[0].at, to: nil), errors: []) }
+    // Errors that the repair explains may have ended with it, once the next one is overdue.
+    let isOverdue: Bool = log.lastAt > run[run.count - 1].at + max(run.pace, Slack.printedAge) + Slack.stamp
+    if isOutage, !isOverdue { return insertOutage(Window(from: alone[0].at, to: nil), errors: []) }
     if raisesQuestion(run, isUnclear: isUnclear, isNearOutage: !near.isEmpty) { unexplained.append(run) }
   }
 
