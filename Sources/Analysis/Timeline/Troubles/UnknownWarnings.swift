@@ -39,7 +39,7 @@ extension ClusterTracks {
 
 extension Occurrence {
   fileprivate var isUnknownWarningOfAgent: Bool {
-    role == .agent && event.level == .warning && event.message.isEmpty && event.record == nil
+    event.component.name == "patroni" && event.level == .warning && event.message.isEmpty && event.record == nil
       && event.matches.allSatisfy(\.rule.isReason) && self[.error] != ""
   }
 }
