@@ -102,7 +102,7 @@ struct ProductionLogTests {
       try Repository.text(failover)
       + "pg2        | 2025-08-10 21:58:00.900 UTC [77] LOG:  statement: SELECT 1 FROM unusual\npg2        | \tWHERE a = 'hunter2'\n"
     let page = try failscope("--format html", input: .text(log)).output
-    let found = ["age=30s", "FROM unusual", "class=\"state good\"", "hunter2"].map(page.contains)
+    let found = ["age=30s", "statement: SELECT [hidden] FROM", "class=\"state good\"", "hunter2"].map(page.contains)
     #expect(found == [true, true, true, false])
   }
 }

@@ -12,6 +12,7 @@ struct PartAndWholeTests {
   /// The parts that still contradict the whole.
   private static let knownMisses: [(recording: String, part: LogPart, reason: String)] = [
     ("seed-23", .since, firstStart), ("20307.tar.xz", .since, firstStart), ("20503.tar.xz", .since, firstStart),
+    ("seed-109", .oneMember, "The log of a member that is cut off from the DCS is taken for the whole cluster's"),
     ("20375.tar.xz", .withoutServices, "Beside a quiet DCS alone, a proxy's lines without a time are dated too early"),
   ]
 

@@ -23,7 +23,7 @@ struct ScenarioExpectation {
   /// What does not hold, in words; empty if all is right.
   func complaints(about report: Report) -> [String] {
     switch key {
-    case "framing", "misleads_without", "unit": return []
+    case "framing", "misleads_beside", "misleads_without", "unit": return []
     case "kind", "kinds": return kinds(report.incidents.map(\.kind.rawValue))
     case "verdict": return one(of: report.verdict.status.rawValue)
     case "headline", "no_headline":

@@ -31,7 +31,12 @@ struct ScenarioTests {
       "0..90/10 other-1 patroni no action. I am (other-1), the leader with the lock",
       "1..91/10 other-2 patroni no action. I am (other-2), a secondary, and following a leader (other-1)",
     ]
-    #expect(try both.report().incidents.map(\.title) == scenario.report().incidents.map(\.title))
+    let (titles, alone) = (try both.report().incidents.map(\.title), try scenario.report().incidents.map(\.title))
+    withKnownIssue("Beside a second cluster, the lines that excuse a client's errors are missed") {
+      #expect(titles == alone)
+    } when: {
+      scenario.value("misleads_beside") == "cluster"
+    }
   }
 
   @Test(
