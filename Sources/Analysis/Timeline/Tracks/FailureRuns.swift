@@ -50,12 +50,17 @@ extension [Occurrence] {
   }
 
   /// After so many seconds without a further failure, a run is over.
-  var lull: Double { isEmpty ? 0 : Swift.min(2 * pace + Slack.report, ClientTime.longestWait) }
-
-  /// The longest recent time between two failures, in seconds.
-  var pace: Double {
+  var lull: Double {
     guard let last else { return 0 }
-    return pauses.filter { $0.to + Swift.max($0.seconds, Horizon.calm) >= last.at }.map(\.seconds).max() ?? 0
+    let recent: [Pause] = pauses.filter { $0.to + Swift.max($0.seconds, Horizon.calm) >= last.at }
+    return Swift.min(2 * (recent.map(\.seconds).max() ?? 0) + Slack.report, ClientTime.longestWait)
+  }
+
+  /// When the next failure is due; nil unless the last pauses show a steady pace, as opposed to a back-off.
+  var nextDue: Instant? {
+    let recent: [Double] = pauses.suffix(2).map(\.seconds)
+    guard recent.count == 2, recent[1] < 1.5 * recent[0], let last else { return nil }
+    return last.at + Swift.max(recent[0], recent[1]) + Slack.stamp
   }
 
   /// Whether a client has failed so often and for so long that it is no single broken connection.

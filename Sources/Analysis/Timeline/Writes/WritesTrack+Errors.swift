@@ -71,7 +71,7 @@ extension WritesTrack {
     if !isUnclear { share(run, among: near, isWithin: isWithin) }
     if isWithin, reach?.to == nil || !goesOn || hasWritten(after: run) { return }
     // Errors that the repair explains may have ended with it, once the next one is overdue.
-    let isOverdue: Bool = log.lastAt > run[run.count - 1].at + max(run.pace, Slack.printedAge) + Slack.stamp
+    let isOverdue: Bool = run.nextDue.map { log.lastAt > $0 } ?? false
     if isOutage, !isOverdue { return insertOutage(Window(from: alone[0].at, to: nil), errors: []) }
     if raisesQuestion(run, isUnclear: isUnclear, isNearOutage: !near.isEmpty) { unexplained.append(run) }
   }
