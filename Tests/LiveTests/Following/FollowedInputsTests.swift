@@ -67,6 +67,30 @@ struct FollowedInputsTests {
     #expect(inputs.count == 1)
   }
 
+  @Test("a log that is rotated again while its older files are read loses none", arguments: 0..<4)
+  func rotationWhileBehind(reads: Int) throws {
+    let scratch = try ScratchDirectory()
+    let path = try scratch.write(line(0), to: "patroni.log")
+    let log = FollowedLog(input: 0, files: [path], start: .beginning)
+    var text = ""
+    func read(_ count: Int) {
+      for case .bytes(let bytes) in (0..<count).flatMap({ _ in log.read() }) {
+        text += String(decoding: bytes, as: UTF8.self)
+      }
+    }
+    func rotate(_ number: Int) throws {
+      try FileManager.default.moveItem(atPath: path, toPath: path + "-2026122\(number)")
+      _ = try scratch.write(line(number), to: "patroni.log")
+    }
+    read(2)
+    try rotate(1)
+    try rotate(2)
+    read(reads)
+    try rotate(3)
+    read(20)
+    #expect(text == lines(0...3))
+  }
+
   @Test("a file that appears in a folder after an hour is an input of its own, and one that is deleted is released")
   func appearing() throws {
     let scratch = try ScratchDirectory()

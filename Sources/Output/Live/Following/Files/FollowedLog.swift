@@ -7,6 +7,8 @@ final class FollowedLog {
   private(set) var files: Set<String>
   /// The files to read after the current one.
   private var next: [String]
+  /// The newest file when `next` was listed. Once another file has its name, that list is out of date.
+  private var newest: FileState?
   private var follower: FileFollower
   /// Read before the current file.
   private var compressed: CompressedFile?
@@ -21,6 +23,7 @@ final class FollowedLog {
     self.files = Set(files)
     progress = InputCheckpoint(identity: InputIdentity(path: "", index: input, name: ""))
     let last = files.last ?? ""
+    newest = FileState(path: last)
     let pieces =
       position.map { InputCheckpoint.resolved($0.place.path) } == InputCheckpoint.resolved(last)
       ? ReadPosition.pieces(ofLogAt: last) : files
@@ -90,17 +93,32 @@ final class FollowedLog {
     guard events.contains(.paused), hasSuccessor else { return events }
     // The program may have written its last lines since.
     let last = readFollower()
-    return last.contains(.paused) ? (events + last).filter { $0 != .paused } + advance() : last
+    guard last.contains(.paused) else { return last }
+    let notes: [FollowerEvent] = (events + last).filter { $0 != .paused }
+    if let path = next.last, isRotated(path), resume(inLogAt: path) { return notes + readNext() }
+    return notes + advance()
+  }
+
+  private func isRotated(_ path: String) -> Bool {
+    guard let newest, let named = FileState(path: path) else { return false }
+    return !named.isSameFile(as: newest)
   }
 
   /// After a rename or `copytruncate`, reads the unread rest of the old file first.
   private func readFollower() -> [FollowerEvent] {
     let events = follower.read()
-    guard events.contains(.fileEnded), let position = progress.position, !position.tail.isEmpty else { return events }
-    let path = follower.path
-    guard let rest = position.rest(of: ReadPosition.pieces(ofLogAt: path)) else { return events }
-    resume(at: position, in: rest.contains(path) ? rest : rest + [path])
+    guard events.contains(.fileEnded), resume(inLogAt: follower.path) else { return events }
     return events.filter { $0 != .fileEnded } + readNext()
+  }
+
+  /// Lists the log's files anew, and goes on in the one that has the last bytes read; false if none has them.
+  private func resume(inLogAt path: String) -> Bool {
+    newest = FileState(path: path)
+    guard let position = progress.position, !position.tail.isEmpty,
+      let rest = position.rest(of: ReadPosition.pieces(ofLogAt: path))
+    else { return false }
+    resume(at: position, in: rest.contains(path) ? rest : rest + [path])
+    return true
   }
 
   /// `position` must be in the first file of `rest`.
