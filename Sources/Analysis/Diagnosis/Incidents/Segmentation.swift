@@ -14,11 +14,7 @@ struct Segmentation: ReadsObservations {
   private static let absence = 900.0
 
   func drafts(from disturbances: [Disturbance]) -> [IncidentDraft] {
-    var drafts: [IncidentDraft] = []
-    for trigger in disturbances where trigger.isTrigger {
-      var overcome: Instant?
-      add(trigger, to: drafts.lastIndex { joins(trigger, $0, &overcome) }, in: &drafts)
-    }
+    var drafts: [IncidentDraft] = grouped(triggers: disturbances.filter(\.isTrigger))
     // Symptoms come in time order, so an incident that is too old for one is too old for all later ones.
     var recent = Array(drafts.indices)
     for symptom in disturbances where !symptom.isTrigger {
@@ -30,6 +26,24 @@ struct Segmentation: ReadsObservations {
     let outages = Set(disturbances.filter { $0.kind == .client }.map(\.window))
     for index in drafts.indices { drafts[index].assignedOutages = outages }
     return withOutages(drafts.filter(isIncident).sorted { $0.start < $1.start })
+  }
+
+  /// A lost member's trouble may continue an incident of any age; any other cause only a recent one.
+  private func grouped(triggers: [Disturbance]) -> [IncidentDraft] {
+    let reach: Double = max(Horizon.recurrence, quietPeriod)
+    var drafts: [IncidentDraft] = []
+    var recent: [Int] = []
+    for trigger in triggers {
+      recent.removeAll { drafts[$0].serviceEnd.map { $0 + reach < trigger.start } ?? false }
+      var overcome: Instant?
+      let index: Int? =
+        trigger.affectsOnlyReplica || trigger.kind == .diskFull
+        ? drafts.lastIndex { joins(trigger, $0, &overcome) } : recent.last { joins(trigger, drafts[$0], &overcome) }
+      add(trigger, to: index, in: &drafts)
+      let changed: Int = index ?? drafts.count - 1
+      if !recent.contains(changed) { recent.insert(changed, at: recent.partitioningIndex { $0 > changed }) }
+    }
+    return drafts
   }
 
   /// Gives each outage to one incident: that of its lost primary, its client's failures, another link, or its time.
