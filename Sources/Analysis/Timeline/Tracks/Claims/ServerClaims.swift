@@ -108,6 +108,7 @@ extension Claim<ServerState> {
     case .agentTaskRunning where [.start, .restart].contains(line.action): starting
     case .leaderRenewed where line.shows(.taskStarts) || line.shows(.taskRestarts):
       found(.starting, over: [.primary], lag: orderLag)
+    case .leaderRenewed where line.action == .promotion: Claim(state: .promoting, announces: .primary)
     case .leaderRenewed where line.shows(.taskDemotes): found(.stopping, over: [.primary])
     case .leaderAcquired where line.statedRole == .standbyLeader: found(.recovery)
     case .leaderAcquired where line.reason == .alreadyPrimary: found(.primary)
