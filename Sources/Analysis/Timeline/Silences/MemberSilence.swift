@@ -73,7 +73,9 @@ private struct SilenceReader: ReadsTracks {
     let takeover = tracks.leadership.terms.after(window.from).first { $0.member != member }?.from
     let beforeTakeover = Window(from: window.from, to: [takeover, window.to].compacted().min())
     let unanswered = unansweredRequest(in: Window(from: window.from, to: takeover ?? window.to))
-    let lifeSign = ownLine(in: window, since: ends.first) ?? commit(in: beforeTakeover, before: takeover)
+    let lifeSign =
+      ownLine(in: window, since: ends.first) ?? commit(in: beforeTakeover, before: takeover)
+      ?? arrivingWAL(in: beforeTakeover)
     let hasOutlived = hasServerOutlived(window)
     let extent: MemberSilence.Extent
     let isServerHeard = lifeSign != nil || isOwnFileHeard(in: window) || isContainerHeard(in: window)
@@ -154,6 +156,13 @@ private struct SilenceReader: ReadsTracks {
     return commit.at > due(in: silence) + Slack.step && silence.contains(commit.at) ? commit.by : nil
   }
 
+  /// A standby's line that puts off the election because WAL still arrives; in its first round it does so in any case.
+  private func arrivingWAL(in silence: Window) -> Occurrence? {
+    let waits: [Occurrence] = occurrences.of(.candidateRefused, in: silence).filter(\.isOfRaceBackoff)
+    guard let last = waits.last, let first = waits.first(where: { $0.member == last.member }) else { return nil }
+    return last.at > first.at + tracks.timing.round + Slack.step ? last : nil
+  }
+
   /// Whether the server's own file went on while its agent was overdue; any line there shows that it lives.
   private func isOwnFileHeard(in silence: Window) -> Bool {
     let own = occurrences.list(ofMember: member).upTo(silence.from).last { $0.role == .server && $0.hasOwnTime }
@@ -208,4 +217,8 @@ private struct SilenceReader: ReadsTracks {
     default: return nil
     }
   }
+}
+
+extension Occurrence {
+  fileprivate var isOfRaceBackoff: Bool { self[.setting] == "primary_race_backoff" }
 }
