@@ -44,6 +44,16 @@ import Testing
     }
     let found = Audit(found: files).findings.filter { $0.rule == .syncWithoutSpare }
     #expect(found.map { $0.problem.contains(lack ?? "") } == (lack == nil ? [] : [true]))
+    // Without the proxy's list of servers, there may be further members.
+    files["haproxy.cfg"] = nil
+    let asked = Audit(found: files).findings.filter { $0.rule == .syncWithoutSpare }
+    #expect(asked.map { $0.question != nil } == (lack == nil ? [] : [true]))
+  }
+
+  @Test(arguments: [("remote-only", true), ("remote", true), ("Remote_Only", false), ("balanced", false)])
+  func aSiteModeThatPatroniDoesNotKnowIsAMistake(mode: String, isInvalid: Bool) {
+    let audit = SoundCluster.audit(["ttl: 30": "ttl: 30\n    synchronous_cross_site: \(mode)"])
+    #expect(audit.findings.contains { $0.rule == .settingInvalid } == isInvalid)
   }
 
   @Test func twoSynchronousStandbysStayTwo() {

@@ -145,7 +145,8 @@ extension AuditRule {
     case .checkCannotPass, .proxyMissesMember, .proxyResolvesOnce: [.proxyMissedPrimary]
     case .proxySlowCheck: [.slowProxyDetection]
     case .poolExceedsConnections: [.connectionsExhausted]
-    case .settingIgnored, .bootstrapDiffers, .settingOverridden, .timingRuleBroken, .patroniLogQuiet, .dcsNoCompaction,
+    case .settingIgnored, .settingInvalid, .bootstrapDiffers, .settingOverridden, .timingRuleBroken, .patroniLogQuiet,
+      .dcsNoCompaction,
       .proxyModeHTTP, .proxyCutsSessions:
       []
     }

@@ -11,6 +11,7 @@ bootstrap:
     loop_wait: 10
     retry_timeout: 60
     failsafe_mode: true
+    synchronous_cross_site: remote-only
     postgresql:
       use_pg_rewind: true
   initdb: [data-checksums]

@@ -1,6 +1,7 @@
 /// What `failscope audit` looks for.
 public enum AuditRule: String, CaseIterable, Sendable {
   case settingIgnored = "setting_ignored"
+  case settingInvalid = "setting_invalid"
   case bootstrapDiffers = "bootstrap_differs"
   case settingOverridden = "setting_overridden"
   case timingRuleBroken = "timing_rule_broken"
@@ -50,6 +51,7 @@ public enum AuditRule: String, CaseIterable, Sendable {
   public var consequence: String {
     switch self {
     case .settingIgnored: "Patroni does not read it there, and logs nothing about that."
+    case .settingInvalid: "Patroni logs one warning, and uses the default."
     case .bootstrapDiffers:
       "bootstrap.dcs counts only when the cluster is created, so editing it later changes nothing. That is harmless if only the file is old."
     case .settingOverridden: "If another member lacks it, a failover changes how the database behaves."

@@ -92,10 +92,11 @@ extension ClusterConfiguration {
   }
 
   private var lackOfSpare: Finding? {
-    guard areAllMembersKnown, members[0]["synchronous_mode"]?.isOn == true,
+    guard members.count > 1, members[0]["synchronous_mode"]?.isOn == true,
       let strict = members[0]["synchronous_mode_strict"], strict.isOn == true
     else { return nil }
     guard members.count(where: { $0.own["tags.nosync"]?.isOn != true }) < 3 else { return lackOfSpareInSites }
+    guard areAllMembersKnown else { return nil }
     return Finding(
       .syncWithoutSpare,
       at: strict,
@@ -116,6 +117,8 @@ extension ClusterConfiguration {
       at: limit,
       "Synchronous mode is strict, and synchronous_cross_site leaves \(worst.member.name ?? "a member") "
         + "\(worst.standbys == 0 ? "no" : "only one") standby that could confirm commits.",
+      kind: worst.standbys > 0 ? .choice : areAllMembersKnown ? .mistake : .unclear,
+      question: areAllMembersKnown ? nil : "Are these \(members.count) all the members?",
       instead: "# add a member at a site that it allows, or change the setting to prefer_local or prefer_remote"
     )
   }

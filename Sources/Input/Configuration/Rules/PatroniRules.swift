@@ -22,7 +22,7 @@ extension ConfiguredMember {
   private typealias Finding = Audit.Finding
 
   var findings: [Audit.Finding?] {
-    ignored + outdated + [brokenTiming, cappedTTL, rewind, unmanagedSynchrony, keptWAL] + choices
+    ignored + outdated + [invalidSiteMode, brokenTiming, cappedTTL, rewind, unmanagedSynchrony, keptWAL] + choices
   }
 
   var timing: PatroniTiming? {
@@ -75,6 +75,18 @@ extension ConfiguredMember {
         instead: isRemoved ? removal : tune([(home, stray.yaml)])
       )
     }
+  }
+
+  private var invalidSiteMode: Finding? {
+    let modes: [String] = ["any", "balanced", "local_only", "remote_only", "prefer_local", "prefer_remote"]
+    guard let setting = self["synchronous_cross_site"], let mode = setting.value, !modes.contains(mode.lowercased())
+    else { return nil }
+    return Finding(
+      .settingInvalid,
+      at: setting,
+      "synchronous_cross_site is \(setting.printable ?? "set"), which is none of \(modes.joined(separator: ", ")).",
+      instead: tune([(setting.key, "SITE_MODE")])
+    )
   }
 
   private var outdated: [Finding?] {
