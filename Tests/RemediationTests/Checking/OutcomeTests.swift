@@ -33,6 +33,16 @@ struct OutcomeTests {
   private let leader = (role: "leader", state: "running")
   private let standby = (role: "replica", state: "streaming")
 
+  @Test("Patroni's answers alone show that commits wait", arguments: [false, true], [false, true])
+  func waitingCommits(isStrict: Bool, hasSynchronousStandby: Bool) {
+    var leader = ObservedMember(name: "pg2")
+    leader.agent = AgentFacts(role: "primary", state: "running")
+    leader.agent?.standbys = [.init(name: "pg1", state: "streaming", isSynchronous: hasSynchronousStandby)]
+    var cluster = ObservedCluster(members: [leader])
+    cluster.configuration = ["synchronous_mode": "true", "synchronous_mode_strict": "\(isStrict)"]
+    #expect(cluster.doCommitsWait(on: leader) == (isStrict && !hasSynchronousStandby))
+  }
+
   @Test("nothing is all done unless the leader is known")
   func unknownLeader() {
     #expect(check(files: [list([leader, standby, standby])]).outcome == .allDone)

@@ -64,6 +64,8 @@ public struct ServerFacts: Hashable, Sendable {
     public var name: String
     public var state: String
     public var lag: Int?
+    /// Whether it confirms commits, alone or in a quorum.
+    public var isSynchronous: Bool = false
   }
 
   /// A row of `pg_replication_slots`.

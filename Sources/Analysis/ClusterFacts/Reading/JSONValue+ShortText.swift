@@ -19,6 +19,9 @@ extension JSONValue {
   /// A row of `pg_stat_replication`, which Patroni shows without the lag.
   var standby: ServerFacts.Standby? {
     guard let name = self["application_name"]?.shortText, let state = self["state"]?.shortText else { return nil }
-    return ServerFacts.Standby(name: name, state: state, lag: self["lag"]?.byteCount)
+    return ServerFacts.Standby(name: name, state: state, lag: self["lag"]?.byteCount, isSynchronous: isSynchronous)
   }
+
+  /// Whether a row of `pg_stat_replication` is that of a standby which confirms commits.
+  var isSynchronous: Bool { ["sync", "quorum"].contains(self["sync_state"]?.string) }
 }

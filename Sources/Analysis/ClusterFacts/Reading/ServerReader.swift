@@ -35,7 +35,7 @@ public enum ServerReader {
     facts.isReadOnly = json["read_only"]?.boolean ?? false
     // Without `pg_monitor`, neither sessions nor the states of standbys are seen.
     if !isInRecovery, facts.sessions != nil {
-      let ready = json["standbys"]?.elements?.count { ["sync", "quorum"].contains($0["sync_state"]?.string) }
+      let ready = json["standbys"]?.elements?.count(where: \.isSynchronous)
       facts.doCommitsWait = ready ?? 0 < neededStandbys(facts.settings)
     }
     return facts

@@ -45,6 +45,11 @@ extension CheckMaker {
       let words = "Different sources call \(listText(holders.sorted())) the leader"
       return [note(.leaderDisputed, "\(words): leadership is changing, or these are different clusters.")]
     }
+    if let name = leader.name, cluster.doCommitsWait(on: cluster.member(name)) {
+      return [
+        note(.noLeader, of: name, "There is no healthy leader: commits on \(name) wait for a synchronous standby.")
+      ]
+    }
     guard case .missing(let why) = leader.health, cluster.primaries.count < 2 else { return [] }
     return [note(.noLeader, of: leader.name, "There is no healthy leader: \(why).")]
   }

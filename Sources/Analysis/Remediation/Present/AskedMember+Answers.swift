@@ -38,7 +38,7 @@ extension AskedMember {
     replay =
       observed.isReplayPaused?.value == true
       ? .paused : observed.server?.isReplayStuck == true ? .stuck : lag >= Self.farBehind ? .behind(bytes: lag) : nil
-    refusal = observed.server.flatMap { $0.doCommitsWait ? .commitsWait : $0.isReadOnly ? .readOnly : nil }
+    refusal = cluster.doCommitsWait(on: observed) ? .commitsWait : observed.server?.isReadOnly == true ? .readOnly : nil
     isListed = cluster.listedBy == .dcs ? observed.role != nil : nil
     // Only the loop renews a member's key.
     isLoopRunning = answer.isLoopRunning ?? (isListed == true ? true : nil)

@@ -35,8 +35,22 @@ enum DisableStrictMode: SingleRemedy {
     let value = configuration["synchronous_mode_strict"]
     guard Question.isOn(value) else { return .done("synchronous_mode_strict is \(value ?? "not set").") }
     let synchronous = question.cluster.synchronousStandbys
-    return synchronous.isEmpty
+    // The DCS goes on listing a standby that strict mode has kept.
+    return synchronous.isEmpty || question.cluster.members.contains(where: question.cluster.doCommitsWait)
       ? .needed("synchronous_mode_strict is on, and there is no synchronous standby.")
       : .done("Commits need not wait: \(listText(synchronous)) replicates synchronously.")
+  }
+}
+
+extension ObservedCluster {
+  /// The server knows it best. Without its answer, Patroni's settings and its copy of `pg_stat_replication` decide.
+  func doCommitsWait(on member: ObservedMember) -> Bool {
+    if let server = member.server { return server.doCommitsWait }
+    guard let agent = member.agent, let settings = configuration, isPaused != true else { return false }
+    let isPrimary: Bool = ["primary", "master"].contains(agent.role) && agent.state == "running"
+    let isSynchronous: Bool = settings["synchronous_mode"] == "quorum" || Question.isOn(settings["synchronous_mode"])
+    let isWaived: Bool = ["off", "false", "local"].contains(settings["postgresql.parameters.synchronous_commit"])
+    return isPrimary && isSynchronous && Question.isOn(settings["synchronous_mode_strict"]) && !isWaived
+      && !agent.standbys.contains(where: \.isSynchronous)
   }
 }
