@@ -90,13 +90,13 @@ messages:
   - id: write_refused_translated
     meaning: A write reached a read-only server, such as a standby or a primary that has just been demoted.
     versions: all
-    pattern: '(?:[^\n]*?[^\w\n])??(?<error>[A-Za-z_][\w() ]{0,60}? kann nicht in einer Read-Only-Transaktion ausgeführt werden|в транзакции в режиме "только чтение" нельзя выполнить [A-Za-z_][\w() ]{0,60}?|ne peut pas exécuter [A-Za-z_][\w() ]{0,60}? dans une transaction en lecture seule|no se puede ejecutar [A-Za-z_][\w() ]{0,60}? en una transacción de sólo lectura|non è possibile eseguire [A-Za-z_][\w() ]{0,60}? in una transazione a sola lettura|リードオンリーのトランザクションでは [A-Za-z_][\w() ]{0,60}? を実行できません|(?:不能在只读事务中执行 |不能在一个只读模式的事务中执行)[A-Za-z_][\w() ]{0,60}?|ReadOnlyS(?:ql|QL)Transaction(?:Error)?: (?!(?:ERROR: +)?cannot )[^\n]{1,120})'
+    pattern: '(?:[^\n]*?[^\w\n])??(?<error>[A-Za-z_][\w() ]{0,60}? kann nicht in einer Read-Only-Transaktion ausgeführt werden|в транзакции в режиме "только чтение" нельзя выполнить [A-Za-z_][\w() ]{0,60}?|ne peut pas exécuter [A-Za-z_][\w() ]{0,60}? dans une transaction en lecture seule|no se puede ejecutar [A-Za-z_][\w() ]{0,60}? en una transacción de sólo lectura|non è possibile eseguire [A-Za-z_][\w() ]{0,60}? in una transazione (?:a|di) sola lettura|リードオンリーのトランザクションでは [A-Za-z_][\w() ]{0,60}? を実行できません|(?:不能在只读事务中执行 |不能在一个只读模式的事务中执行)[A-Za-z_][\w() ]{0,60}?|ReadOnlyS(?:ql|QL)Transaction(?:Error)?: (?!(?:ERROR: +)?cannot )[^\n]{1,120})'
     contains:
       - 'kann nicht in einer Read-Onl'
       - 'в транзакции в режиме'
       - 'dans une transaction en lect'
       - 'en una transacción de sólo l'
-      - 'in una transazione a sola le'
+      - 'in una transazione '
       - 'リードオンリーのトランザクションでは'
       - '不能在只读事务中执行 '
       - '不能在一个只读模式的事务中执行'

@@ -41,15 +41,18 @@ struct DriverTests {
   @Test("A translated error of the server means what the English one does")
   func translations() throws {
     let lines = try ["postgresql", "postgresql-translations"].map { try Repository.text("parsers/\($0).yaml") }.joined()
-    let names = "read_only_transaction|session_admin|session_crash|starting_up|system_shutting_down|too_many_clients"
-    let entry = try Regex(
-      "id: (\(names)|password_failed)_(?:de|ru|fr|es|it|ja|zh_cn)\n(?:.*\n)+?.*line: '.*?\\] (.*?)', fields"
-    )
-    let errors = lines.matches(of: entry).map {
-      ($0[1].substring ?? "", ($0[2].substring ?? "").replacing("''", with: "'"))
+    let names =
+      "read_only_transaction|session_admin|session_crash|starting_up|system_shutting_down|too_many_clients"
+      + "|slots_reserved|not_yet_consistent|in_recovery_mode|password_failed"
+    let title = try Regex("(\(names))_(?:de|ru|fr|es|it|ja|zh_cn)\n")
+    let errors = lines.split(separator: "  - id: ").flatMap { entry in
+      let name = entry.prefixMatch(of: title)?[1].substring
+      return name.map { name in
+        entry.matches(of: /line: '.*?\] (.*?)', fields/).map { (name, $0.1.replacing("''", with: "'")) }
+      } ?? []
     }
-    #expect(errors.count == 49)
-    for (index, (name, error)) in errors.enumerated() where SlowTests.areOn || index.isMultiple(of: 5) {
+    #expect(errors.count > 70)
+    for (index, (name, error)) in errors.enumerated() where SlowTests.areOn || index.isMultiple(of: 9) {
       let record = "@t ERROR order not saved: connection to server at \"haproxy\", port 5000 failed: \(error)"
       let report = try Self.lastMinute(of: record)
       #expect(report.verdict.status == (name == "password_failed" ? .unknown : .outage), "\(error)")
