@@ -2746,10 +2746,12 @@ messages:
     meaning: 'Strict synchronous mode is on and no standby is connected: every commit waits until one comes back.'
     versions: ">=5.0.0"
     origin: patroni/ha.py
-    pattern: 'No active replication connections from Patroni members and synchronous_mode_strict is requested\.'
+    pattern: 'No active replication connections from Patroni members and synchronous_mode_strict is requested\.(?: Continue using old value of synchronous_standby_names="(?:[^("]*\()?(?<members>[^)]+?)\)?"\. )?'
     event: replication.sync_missing
     examples:
-      - line: '2025-08-10 21:57:43,740 WARNING: No active replication connections from Patroni members and synchronous_mode_strict is requested. Continue using old value of synchronous_standby_names="pg2". Commits will be delayed.'
+      - {line: '2025-08-10 21:57:43,740 WARNING: No active replication connections from Patroni members and synchronous_mode_strict is requested. Continue using old value of synchronous_standby_names="pg2". Commits will be delayed.', fields: {members: pg2}}
+      - {line: '2025-08-10 21:57:43,740 WARNING: No active replication connections from Patroni members and synchronous_mode_strict is requested. Continue using old value of synchronous_standby_names="ANY 1 (pg2,pg3)". Commits will be delayed.', fields: {members: 'pg2,pg3'}}
+      - {line: '2025-08-10 21:57:43,740 WARNING: No active replication connections from Patroni members and synchronous_mode_strict is requested. Commits will be delayed.'}
   - id: sync_none_in_site
     meaning: 'Strict synchronous mode is on and no standby is connected from a site that synchronous_cross_site allows: every commit waits until one is.'
     versions: ">=5.0.0"

@@ -284,7 +284,7 @@ public enum EventKind: String, CaseIterable, Hashable, Sendable {
   case replicationSlotChanged = "replication.slot_changed"
   /// The set of synchronous standbys changed. `members`, `reason`, `mode`: `quorum`.
   case replicationSyncChanged = "replication.sync_changed"
-  /// Synchronous mode has no standby. `reason`.
+  /// Synchronous mode has no standby. `reason`, `members`: those that stay named.
   case replicationSyncMissing = "replication.sync_missing"
   /// Replay conflicts with queries on a standby. `reason`.
   case replicationConflict = "replication.conflict"

@@ -110,6 +110,13 @@ struct RootCauseReader {
     )
   }
 
+  private var barredSite: Hypothesis? {
+    guard let lack = facts.episode(.noSynchronousStandby), let setting = lack.named(.setting).first else { return nil }
+    var cause = Hypothesis(.configurationError, member: lack.member, component: "patroni")
+    cause.support(0.85, from: lack) { _ in "No connected standby was in a site that \(setting) allows." }
+    return cause
+  }
+
   private var missingWatchdog: Hypothesis {
     let line = facts.episode(.stepDown)?.because(.watchdog)?.on(facts.oldPrimary)?.first
     var cause = Hypothesis(.configurationError, member: line?.member, component: facts.tracks.manager.component)
@@ -155,7 +162,7 @@ struct RootCauseReader {
   var hypotheses: [Hypothesis] {
     if let stop = facts.draft.stackStop { return [cause(ofStackStop: stop)] }
     if let cause = facts.refusal?.hypothesis(about: facts.subject) { return [cause] }
-    if facts.refusal?.reason == .synchronousStandby, let cut = cutStream { return [cut] }
+    if facts.refusal?.reason == .synchronousStandby, let cause = barredSite ?? cutStream { return [cause] }
     return switch facts.kind {
     case .failover, .switchover, .splitBrain, .primaryOutage, .dcsOutage:
       operatorCauses + primaryCauses + storeCauses + resourceCauses + [networkDegraded, missingWatchdog]

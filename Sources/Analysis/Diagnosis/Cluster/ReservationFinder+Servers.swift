@@ -101,12 +101,11 @@ extension ReservationFinder {
     )
   }
 
-  /// The last time of half a minute or more in which Patroni's `No standbys available!` shows that commits waited.
+  /// The last time in which Patroni's log alone shows that commits waited. It names a standby up to a round late.
   var pastStall: Finding? {
     let stalls = tracks.synchrony.values.flatMap(\.provenSpans).filter { span in
-      // A new cluster waits for its first standby.
-      span.state == .waiting && span.window.seconds ?? 0 >= Horizon.trouble
-        && observations.tracks.first(.founding, in: Window(from: span.from - ServerTime.start, to: span.from)) == nil
+      span.state == .waiting && span.window.seconds ?? 0 >= tracks.timing.round + Horizon.delay
+        && !tracks.awaitsFirstStandby(at: span.from)
     }
     guard let last = stalls.max(by: { $0.from < $1.from }), let end = last.to else { return nil }
     return finding(

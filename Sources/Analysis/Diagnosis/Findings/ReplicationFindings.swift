@@ -139,9 +139,9 @@ extension FindingDetectors {
   }
 
   var commitsWaiting: Finding? {
-    guard let lack = facts.episode(.noSynchronousStandby), let member = lack.member else { return possibleWait }
+    guard let lack = facts.lackOfSynchronousStandby, let member = lack.member else { return possibleWait }
     let isLeader = facts.tracks.leadership.terms.last?.member == member
-    let goesOn = facts.status != .resolved && isLeader && facts.conditions.commitsWait(on: member)
+    let goesOn = facts.status != .resolved && isLeader && facts.tracks.commitsWait(on: member)
     return facts.finding(.commitsWaiting, goesOn ? .critical : .warning, member: member, by: lack.evidence) {
       "Commits on \(member) \(goesOn ? "wait" : "waited") for a synchronous standby."
     }
@@ -161,6 +161,12 @@ extension FindingDetectors {
 }
 
 extension IncidentFacts {
+  /// Patroni reports it before the incident if the standby has asked for its release.
+  var lackOfSynchronousStandby: Episode? {
+    let wait: Occurrence? = draft.outages.lazy.flatMap(\.breaks).first { $0.link == .synchrony }?.by
+    return episode(.noSynchronousStandby, in: Window(from: min(wait?.at ?? window.from, window.from), to: window.to))
+  }
+
   /// A standby that is ahead of an upstream which does not catch up, as their positions show.
   var lead: Episode? { episode(.standbyAhead).flatMap { $0.named(.endLSN).isEmpty ? nil : $0 } }
 

@@ -9,7 +9,7 @@ public struct Refusal: Hashable, Sendable {
     case transactionIDs, memory, descriptors, processes, connections, diskSpace, storage, corruption, login
     /// The leader itself, not a standby that was reached by mistake.
     case readOnly
-    /// Commits waited for a synchronous standby until their clients gave up.
+    /// Commits waited for a synchronous standby.
     case synchronousStandby
     /// An error that says nothing about the cluster, such as one of a statement.
     case other
@@ -32,8 +32,12 @@ public struct Refusal: Hashable, Sendable {
   init?(_ draft: IncidentDraft, _ observations: Observations) {
     let shortages = draft.disturbances.filter { $0.kind != .client }
     // Sessions that wait fill a pooler, too.
-    if shortages.allSatisfy({ [.poolerFailing, .poolExhausted].contains($0.kind) }),
-      let leader = observations.conditions.writableLeader(at: draft.start),
+    let mayBeWait: Bool = shortages.allSatisfy { [.waitingCommits, .poolerFailing, .poolExhausted].contains($0.kind) }
+    if mayBeWait, draft.has(.waitingCommits) {
+      (reason, lines) = (.synchronousStandby, draft.all(.waitingCommits).flatMap(\.evidence))
+      return
+    }
+    if mayBeWait, let leader = observations.conditions.writableLeader(at: draft.start),
       let waits = observations.tracks.episode(.abandonedCommit, of: leader, in: draft.trouble),
       waits.first.at < draft.start + ClientTime.timeout
     {

@@ -184,6 +184,7 @@ enum StoryWords {
     .candidateRefused: ["lost_race": "{who} tries to take the leader lock, but does not get it"],
     .serverStartFailed: ["timeout": "PostgreSQL on {who} does not start in time"],
     .serverShuttingDown: ["crash": "PostgreSQL on {who} shuts down after a crash"],
+    .replicationSyncChanged: ["removed": "{who} drops a synchronous standby[: {members}]"],
     .replicationSyncMissing: [
       "cancelled": "a commit on {who} gives up waiting for a synchronous standby",
       "terminated": "a session on {who} is ended while it waits for a synchronous standby",

@@ -40,7 +40,8 @@ extension Conditions {
 
   /// Whether the member's own lines show a primary near the end of the log, without an open problem with the DCS.
   private func isPrimaryAtWork(_ member: String) -> Bool {
-    guard isAtWork(member, as: .primary), !commitsWait(on: member), !tracks.leadership.outsiders.contains(member),
+    guard isAtWork(member, as: .primary), !tracks.commitsWait(on: member),
+      !tracks.leadership.outsiders.contains(member),
       tracks.agents[member]?.heartbeats.last?.statedRole != .replica
     else { return false }
     return doubt(about: member) == nil && !isLostByOthers(member) && abandonedWait?.member != member
@@ -64,7 +65,7 @@ extension Conditions {
   /// A new primary has left recovery if a standby streams from it, or has read its new timeline.
   private var followedPrimary: StateSpan<Writes>? {
     guard let term = tracks.leadership.terms.last, term.beginning != .found, term.ended == nil, !term.isStandbyLeader,
-      harm(to: term.member) == nil, !commitsWait(on: term.member)
+      harm(to: term.member) == nil, !tracks.commitsWait(on: term.member)
     else { return nil }
     let since = stillPromoting(term.member) ?? abandonedWait?.at ?? term.from
     if let read = log.occurrences.last(.timelineOfLeader, in: Window(from: since, to: nil)), isRecent(read),

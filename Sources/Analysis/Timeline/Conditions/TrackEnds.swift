@@ -38,10 +38,4 @@ extension Conditions {
     let spans = tracks.maintenance.changes.filter { $0.state && $0.untilNext.overlaps(window) }
     return [spans.first?.began, spans.last?.latest].compactMap(\.self).distinct
   }
-
-  /// Whether the primary has too few synchronous standbys, so that its commits wait.
-  public func commitsWait(on member: String) -> Bool {
-    guard let track = tracks.synchrony[member], track.end.loggedState != nil else { return false }
-    return track.changes.last { $0.state != .joined }?.state == .waiting
-  }
 }

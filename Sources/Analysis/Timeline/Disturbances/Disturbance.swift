@@ -20,6 +20,8 @@ public struct Disturbance: Hashable, Sendable {
     case promotion(Promotion?)
     /// A timeline split that nothing else accounts for.
     case split
+    /// Commits waited for a synchronous standby, although no member is known to be lost.
+    case waitingCommits
     /// A write backend had no server.
     case routing
     case proxyRestart

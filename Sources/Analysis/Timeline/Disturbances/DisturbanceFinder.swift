@@ -23,7 +23,8 @@ struct DisturbanceFinder: ReadsConditions {
       + shortages(.descriptorsExhausted, of: occurrences.of(.faultFileDescriptors))
       + exhausted + poolerComplaints(besides: exhausted)
       + (bootstrapFailure.map { [$0] } ?? []) + clientOutages()
-    var all = withStackStops(leaderless(besides: found) + found).filter { !isOfStartup($0) }.sorted {
+    let known: [Disturbance] = withStackStops(leaderless(besides: found) + found)
+    var all = (known + waitingCommits(besides: known)).filter { !isOfStartup($0) }.sorted {
       ($0.start, $0.isTrigger ? 0 : 1) < ($1.start, $1.isTrigger ? 0 : 1)
     }
     for index in all.indices { all[index].number = index }

@@ -41,7 +41,7 @@ extension Observations {
   /// What keeps clients from writing although the primary may run.
   private var obstacle: String? {
     conditions.closedEntrance
-      ?? log.directory.members.first(where: conditions.commitsWait).map {
+      ?? log.directory.members.first(where: tracks.commitsWait).map {
         "commits on \($0) wait: too few synchronous standbys are connected"
       }
       ?? conditions.abandonedWait.map {

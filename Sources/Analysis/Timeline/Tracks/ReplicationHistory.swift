@@ -102,8 +102,12 @@ extension ClusterTracks {
     let last = log.occurrences.last(.replicationSyncChanged, in: .upTo(loss))
     guard let last, last.reason != .disabled else { return nil }
     if last.reason == .removed { return [] }
-    guard let members = last[.members] else { return last.reason == .narrowed ? [] : nil }
-    let names = members.split { ", '\"[]".contains($0) }.map(String.init)
+    guard let names = last.listedMembers else { return last.reason == .narrowed ? [] : nil }
     return names.isEmpty || names == ["*"] ? nil : names
   }
+}
+
+extension Occurrence {
+  /// The names in its field `members`, which Python or PostgreSQL has quoted.
+  var listedMembers: [String]? { self[.members]?.split { ", '\"[]".contains($0) }.map(String.init) }
 }

@@ -44,8 +44,10 @@ struct TroubleEnds: ReadsSilences {
       episode.isOpen = !isSettled && (isLoop || !isWorking && log.lastAt <= latest + Horizon.lately)
     }
     episode.isLastWord = episode.isOpen && !isWorking
-    // A cause that breaks nothing may be logged only once, and stay.
-    if isWorking, !episode.isOpen, answer.rank == .symptom { episode.isMended = true }
+    // A cause that breaks nothing may be logged only once, and stay. So may a wait, beside the leader's heartbeats.
+    let isOfSynchrony: Bool = [.replicationSyncMissing, .replicationSyncChanged].contains(lines.last?.kind)
+    let isWaiting: Bool = isOfSynchrony && episode.key.member.map(tracks.commitsWait) == true
+    if isWorking, !episode.isOpen, !isWaiting, answer.rank == .symptom { episode.isMended = true }
   }
 
   /// Whether a proxy has started after a line, or has checked a server after an alert with which it gave up its start.

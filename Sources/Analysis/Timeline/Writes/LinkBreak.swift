@@ -6,7 +6,7 @@ package struct LinkBreak: Hashable, Sendable {
   package var link: Link
   package var window: Window
   var basis: Basis
-  var by: Occurrence?
+  package var by: Occurrence?
   /// For how many of these seconds the link may have worked.
   var doubt = 0.0
   /// The number of the disturbance that it is part of.
@@ -22,8 +22,9 @@ struct BreakFinder: ReadsConditions {
 
   /// In time order.
   func breaks(in disturbances: [Disturbance]) -> [LinkBreak] {
+    let waits: [CommitWait] = commitWaits
     let ofDisturbances = disturbances.flatMap { disturbance in
-      breaks(in: disturbance).map { found in
+      (breaks(in: disturbance) + breaks(in: disturbance, by: waits)).map { found in
         var found = found
         found.disturbance = disturbance.number
         return found
@@ -42,9 +43,7 @@ struct BreakFinder: ReadsConditions {
     }
     let writer = disturbance.evidence.first?.role
     return switch disturbance.kind {
-    case .leadershipChange, .primaryInterruption:
-      lossOfPrimary(in: disturbance).flatMap(witnessedParts) + waitingCommits(in: disturbance)
-    case .replicaTrouble: waitingCommits(in: disturbance)
+    case .leadershipChange, .primaryInterruption: lossOfPrimary(in: disturbance).flatMap(witnessedParts)
     case .routing: whole(.route, .shown).map(fromCertainStart)
     case .proxyRestart: [stop(of: .proxy, in: disturbance)]
     // Only its new start shows that stop, so nothing is known of its length.
@@ -139,22 +138,15 @@ struct BreakFinder: ReadsConditions {
     }
   }
 
-  /// Only the primary's own log shows when a standby has released its commits.
-  private func waitingCommits(in disturbance: Disturbance) -> [LinkBreak] {
-    let reach = Window(from: disturbance.start, to: disturbance.window.to.map { $0 + Slack.report })
-    return log.directory.members.flatMap { member -> [LinkBreak] in
-      guard let server = tracks.servers[member], server.hasServerLog else { return [] }
-      return (tracks.synchrony[member]?.changes.within(reach) ?? []).compactMap { wait in
-        guard wait.state == .waiting, let primary = server.openings.last(upTo: wait.from) else { return nil }
-        // In strict mode any standby ends the wait, up to a round before Patroni names it.
-        let isStrict = wait.began.map { tracks.shows(.noSynchronousStandby, $0) } ?? false
-        let stream =
-          log.occurrences.first(.replicationStreaming, in: wait.untilNext)?.at
-          ?? (isStrict ? wait.nextAt.map { max(wait.from, $0 - tracks.timing.round) } : nil)
-        let end = [wait.nextAt, stream, primary.nextAt, nextPrimary(after: wait.from)?.at].compactMap(\.self).min()
-        let window = Window(from: wait.from, to: end)
-        return LinkBreak(link: .synchrony, window: window, basis: .presumed(.links), by: wait.began)
-      }
+  private func breaks(in disturbance: Disturbance, by waits: [CommitWait]) -> [LinkBreak] {
+    let round: Double = tracks.timing.round
+    return waits.compactMap { wait in
+      let isOwn: Bool = disturbance.kind == .waitingCommits && disturbance.window == wait.window
+      guard isOwn || wait.follows(disturbance, round: round) else { return nil }
+      let window = Window(from: max(wait.window.from, disturbance.start), to: wait.window.to)
+      // A standby that asks for its release goes on confirming commits for two rounds.
+      let doubt: Double = isOwn && wait.keepsStandbys ? min(2 * round, window.seconds ?? 0) : 0
+      return LinkBreak(link: .synchrony, window: window, basis: .presumed(.links), by: wait.by, doubt: doubt)
     }
   }
 }

@@ -172,7 +172,7 @@ let terms: Glossary = """
     Its only value is failing. A pooler is failing while it turns clients away.
     See lane, start_failed
   synchrony: The track of a primary's synchronous standbys
-    Its values are served, waiting (commits hang), joined (perhaps too few standbys) and dropped (commits need no
+    Its values are served, waiting (commits hang), joined (a standby is back) and dropped (commits need no
     standby).
     See lane, sync_standby
   dcs_member: One server of the DCS, such as one of three etcd servers

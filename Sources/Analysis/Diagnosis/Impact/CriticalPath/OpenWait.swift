@@ -16,7 +16,7 @@ struct OpenWait {
       facts.draft.isShownByProxy ? "the proxy to find a working server" : DowntimeSegment.anyConnection
     case .poolerOutage: "the pooler"
     case .saturation: "free disk space or connections"
-    case .replicaOutage where facts.has(.noSynchronousStandby): "a synchronous standby"
+    case .replicaOutage where facts.lackOfSynchronousStandby != nil: "a synchronous standby"
     case .failover, .switchover, .splitBrain, .primaryOutage, .dcsOutage, .replicaOutage, .bootstrapFailure,
       .lastingTrouble:
       isFull
@@ -51,7 +51,7 @@ struct OpenWait {
   }
 
   private func commitsWait(on member: String) -> Bool {
-    facts.conditions.commitsWait(on: member)
+    facts.tracks.commitsWait(on: member)
       || facts.episode(.abandonedCommit, of: member).map(facts.tracks.isOpen) == true
   }
 

@@ -6,7 +6,7 @@ public enum SynchronyState: String, Sendable {
   case served
   /// Commits wait, because strict mode has too few standbys.
   case waiting
-  /// A standby has joined since, which may still be too few.
+  /// A standby confirms commits again, and Patroni has yet to name it.
   case joined
   /// Commits do not wait, but there is no synchronous standby that could take over.
   case dropped
