@@ -2,8 +2,8 @@
 PREFIX ?= /usr/local
 BINARY := .build/release/failscope
 PACKED := .build/packed/bin/failscope
-# The demo and the tests share a build without optimisation, in a folder of its own. It uses the release configuration,
-# because that compiles each module in one go. DEBUG keeps the checks of our dependencies.
+# The demo and the tests share a build that optimises only a few modules, in a folder of its own. It uses the release
+# configuration, because that compiles each module in one go. DEBUG keeps the checks of our dependencies.
 DEBUG_OPTIONS = -c release --scratch-path .build/quick -debug-info-format none \
   -Xswiftc -Onone -Xswiftc -enable-testing -Xswiftc -DDEBUG $(TEST_OPTIONS)
 DEBUG_FOLDER = $(CURDIR)/.build/debug
@@ -23,7 +23,7 @@ help:
 ## Start here
 
 demo:            ## build failscope and analyze a recorded failover
-	@echo "Building failscope without optimisation: about 10 CPU minutes the first time, seconds after that."
+	@echo "Building failscope with little optimisation: about 12 CPU minutes the first time, seconds after that."
 	@scripts/setup build
 	@swift build --product failscope $(DEBUG_OPTIONS)
 	@$(LINK_DEBUG_FOLDER)

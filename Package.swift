@@ -13,6 +13,11 @@ let settings: [SwiftSetting] = [
 /// For modules that do not run for each line or event, so that the program stays within its size limit.
 let compactSettings: [SwiftSetting] = settings + [.unsafeFlags(["-Osize"], .when(configuration: .release))]
 
+/// For modules that are optimised in the build of the tests, too, which saves those far more time than it takes.
+///
+/// The frontend's flag overrides `-Onone`.
+let hotSettings: [SwiftSetting] = settings + [.unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release))]
+
 let subprocess: [Target.Dependency] = [
   .product(name: "Subprocess", package: "swift-subprocess"), .product(name: "SystemPackage", package: "swift-system"),
 ]
@@ -31,13 +36,13 @@ func module(
   _ path: String,
   on dependencies: [Target.Dependency] = [],
   embedsFiles: Bool = false,
-  isCompact: Bool = false
+  settings: [SwiftSetting] = settings
 ) -> Target {
   .target(
     name: String(path.split(separator: "/").last ?? ""),
     dependencies: dependencies,
     path: "Sources/\(path)",
-    swiftSettings: isCompact ? compactSettings : settings,
+    swiftSettings: settings,
     plugins: embedsFiles ? ["EmbedFilesPlugin"] : []
   )
 }
@@ -86,12 +91,7 @@ let package = Package(
     library("CZlib", pkgConfig: "zlib", package: "zlib1g-dev"),
     library("CZstd", pkgConfig: "libzstd", package: "libzstd-dev"),
     library("CSodium", pkgConfig: "libsodium", package: "libsodium-dev"),
-    // Optimising it takes seconds, and saves the tests on long logs minutes. The frontend's flag overrides -Onone.
-    .target(
-      name: "LineLoop",
-      path: "Sources/Support/LineLoop",
-      swiftSettings: settings + [.unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release))]
-    ),
+    module("Support/LineLoop", settings: hotSettings),
     // The headers of libpq and libarchive are needed here, the libraries only when they are loaded: see
     // docs/development/decisions.md.
     .target(
@@ -101,20 +101,17 @@ let package = Package(
     ),
     module("Support/Platform", on: ["CLoading"] + subprocess),
     module("Support/Hashing", on: ["CSodium"]),
-    module("Support/Secrets"),
-    module("Support/JSON"),
+    module("Support/Secrets", settings: hotSettings),
+    module("Support/JSON", settings: hotSettings),
     module("Support/WebClient", on: ["Platform"]),
 
     // MARK: Input: from bytes to events
     // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
     module("Input/Vocabulary"),
     module("Input/Parsers", on: ["Vocabulary", "LineLoop", "CPCRE2", "CYAML"]),
-    module(
-      "Model",
-      on: ["Vocabulary", "JSON", "LineLoop"] + algorithms
-    ),
-    module("Input/Reading", on: ["Platform", "Model", "Parsers", "CZlib", "CZstd"]),
-    module("Input/Configuration", on: ["Model", "Parsers", "Secrets"], isCompact: true),
+    module("Model", on: ["Vocabulary", "JSON", "LineLoop"] + algorithms, settings: hotSettings),
+    module("Input/Reading", on: ["Platform", "Model", "Parsers", "CZlib", "CZstd"], settings: hotSettings),
+    module("Input/Configuration", on: ["Model", "Parsers", "Secrets"], settings: compactSettings),
     .target(
       name: "BundledParsers",
       path: "Sources/Input/BundledParsers",
@@ -123,12 +120,12 @@ let package = Package(
     ),
 
     // MARK: Analysis: from events to a report
-    module("Analysis/Clocks", on: ["Platform", "Model"]),
+    module("Analysis/Clocks", on: ["Platform", "Model"], settings: hotSettings),
     module("Analysis/State", on: ["Model"]),
     module("Analysis/Timeline", on: ["Clocks", "Secrets", "State"]),
     module("Analysis/Diagnosis", on: ["Timeline"]),
-    module("Analysis/ClusterFacts", on: ["State"], isCompact: true),
-    module("Analysis/Remediation", on: ["Diagnosis", "ClusterFacts"], isCompact: true),
+    module("Analysis/ClusterFacts", on: ["State"], settings: compactSettings),
+    module("Analysis/Remediation", on: ["Diagnosis", "ClusterFacts"], settings: compactSettings),
     module("Analysis/Analyzer", on: ["Reading", "BundledParsers", "Configuration", "Remediation"]),
 
     // MARK: Remote: logs and answers from other machines
@@ -136,14 +133,19 @@ let package = Package(
     module("Remote/DockerAccess", on: ["Configuration", "HostAccess"]),
     module("Remote/LogStores", on: ["Hashing", "Analyzer", "WebClient"]),
     module("Remote/Postgres", on: ["Platform"]),
-    module("Remote/Probing", on: ["ClusterFacts", "DockerAccess", "Postgres"], embedsFiles: true, isCompact: true),
+    module(
+      "Remote/Probing",
+      on: ["ClusterFacts", "DockerAccess", "Postgres"],
+      embedsFiles: true,
+      settings: compactSettings
+    ),
 
     // MARK: Output: for people, scripts and agents
     module("Output/Reporting", on: ["Hashing", "Configuration", "Remediation"], embedsFiles: true),
     module("Output/Live", on: ["Analyzer", "Reporting", "HostAccess"] + nio),
-    module("Output/Monitor", on: ["Reporting", "Postgres"], isCompact: true),
+    module("Output/Monitor", on: ["Reporting", "Postgres"], settings: compactSettings),
     module("Output/Bundles", on: ["FailscopeKit"]),
-    module("Output/MCP", on: ["FailscopeKit"], isCompact: true),
+    module("Output/MCP", on: ["FailscopeKit"], settings: compactSettings),
 
     // MARK: Products and tools
     module("FailscopeKit", on: ["Analyzer", "Reporting"]),
