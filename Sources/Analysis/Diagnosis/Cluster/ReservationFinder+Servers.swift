@@ -101,7 +101,7 @@ extension ReservationFinder {
     )
   }
 
-  /// The last time in which Patroni's log alone shows that commits waited. It names a standby up to a round late.
+  /// The last time in which Patroni's log alone shows that commits waited; it names a standby up to a round late.
   var pastStall: Finding? {
     let stalls = tracks.synchrony.values.flatMap(\.provenSpans).filter { span in
       span.state == .waiting && span.window.seconds ?? 0 >= tracks.timing.round + Horizon.delay

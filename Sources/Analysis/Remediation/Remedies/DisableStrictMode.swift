@@ -43,7 +43,7 @@ enum DisableStrictMode: SingleRemedy {
 }
 
 extension ObservedCluster {
-  /// The server knows it best. Without its answer, Patroni's settings and its copy of `pg_stat_replication` decide.
+  /// Without the server's own answer, Patroni's settings and its copy of `pg_stat_replication` decide.
   func doCommitsWait(on member: ObservedMember) -> Bool {
     if let server = member.server { return server.doCommitsWait }
     guard let agent = member.agent, let settings = configuration, isPaused != true else { return false }

@@ -5,7 +5,7 @@ struct CommitWait {
   let member: String
   let window: Window
   let by: Occurrence?
-  /// Whether Patroni kept the standbys that it had named. They confirm commits for as long as they stay connected.
+  /// Whether Patroni kept the standbys that it had named, which confirm commits for as long as they stay connected.
   let keepsStandbys: Bool
 
   /// Whether a lost primary or standby accounts for it.

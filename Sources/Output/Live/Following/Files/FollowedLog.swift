@@ -7,7 +7,7 @@ final class FollowedLog {
   private(set) var files: Set<String>
   /// The files to read after the current one.
   private var next: [String]
-  /// The newest file when `next` was listed. Once another file has its name, that list is out of date.
+  /// The newest file when `next` was listed; once another file has its name, that list is out of date.
   private var newest: FileState?
   private var follower: FileFollower
   /// Read before the current file.
