@@ -150,6 +150,7 @@ messages:
     origin: keepalived/vrrp/vrrp.c
     heads: [console]
     pattern: '(?:VRRP_Instance)?\((?<value>[\w.-]{1,60})\) Entering (?<state>MASTER|BACKUP) STATE'
+    contains: [' MASTER STATE', ' BACKUP STATE']
     event: runtime.address
     set: {reason: changed}
     examples:
@@ -161,6 +162,7 @@ messages:
     origin: keepalived/vrrp/vrrp.c
     heads: [console]
     pattern: '(?:VRRP_Instance)?\((?<value>[\w.-]{1,60})\) (?<error>(?:Entering|Now in) FAULT (?:STATE|state))'
+    contains: [') Entering FAULT', ') Now in FAULT']
     event: fault.other
     set: {reason: address_fault}
     examples:

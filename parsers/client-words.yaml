@@ -59,19 +59,47 @@ traits:
   - trait: names_postgres
     events: [client.succeeded, client.failed]
     pattern: '(?i)postgres|psql|pgbench|psycopg|npgsql|\b(?:db|database)\b|\[ \d+s \] thds: |progress: [\d.]+ s, |\(every [\d.]+s\)|\bpq: |asyncpg|\bpg(?:x|conn|8000|_hba)|sqlstate|sqlalchemy|jdbc|activerecord|sequelize|canceling statement|authentication failed for user|could not (?:extend|access status|read block)|invalid page in|out of shared memory|permission denied for |(?:relation|role|column) "|transaction is aborted|(?-i:(?:ERROR|FATAL):  \w)'
+    contains: ['postgres', 'psql', 'pgbench', 'psycopg', 'npgsql', ' db ', 'database', '] thds:', 'progress: ', '(every ', ' pq: ',
+      'asyncpg', ' pgx', 'pgconn', 'pg8000', 'pg_hba', 'sqlstate', 'sqlalchemy', 'jdbc', 'activerecord', 'sequelize',
+      'canceling statement', 'authentication failed', 'could not extend', 'could not access', 'could not read block',
+      'invalid page in', 'out of shared memory', 'permission denied for', 'relation "', 'role "', 'column "',
+      'transaction is aborted', 'ERROR:  ', 'FATAL:  ']
     examples: ['progress: 5.0 s, 340.0 tps', 'write to postgres ok']
     near_misses: ['write ok']
   - trait: names_other_matter
     events: [client.succeeded, client.failed]
-    pattern: '(?i)redis|valkey|memcache|\bcache\b|kafka|rabbit|amqp|mongo|mysql|mariadb|elastic|smtp|\bs3\b|minio|gateway|upstream|too many requests|https?://(?!.*\b(?:database|postgres))|send (?:\w+ )?(?:e-?)?mail|exporter|scrap(?:e|ing)|^(?!.*(?:err|fail|fatal|time.?out|retry|connect)).*\b(?:idle|sleeping|nothing to do|no (?:new |more )?(?:work|jobs?|tasks?|messages)|waiting for (?:new )?(?:work|jobs?|tasks?|messages)|queue (?:is )?empty)\b|(?::|\d'', )(?:25|80|443|465|587|1025|1433|1521|2181|3306|4222|431[78]|567[12]|6379|8080|8443|9000|909[02]|9200|11211|26379|27017)\b(?![:.,]\d)(?<!\d\d:25)|(?-i:\b(?:GET|HEAD) /|\[[A-Z]{4,5}\] +agent(?:\.[\w.]+)?: )'
+    pattern: '\b(?:GET|HEAD) /|\[[A-Z]{4,5}\] +agent(?:\.[\w.]+)?: '
+    contains: ['GET /', 'HEAD /', ' agent:', ' agent.']
+    examples: ['[DEBUG] agent: Check status updated: check=service:shop/pg1', 'GET /health 200 OK']
+    near_misses: ['get /health']
+  - trait: names_other_matter
+    events: [client.succeeded, client.failed]
+    pattern: '(?i)https?://(?!.*\b(?:database|postgres))'
+    contains: ['http://', 'https://']
+    examples: ['could not reach https://shop/orders']
+    near_misses: ['POST https://shop/orders: database timeout']
+  - trait: names_other_matter
+    events: [client.succeeded, client.failed]
+    pattern: '(?i)redis|valkey|memcache|\bcache\b|kafka|rabbit|amqp|mongo|mysql|mariadb|elastic|smtp|\bs3\b|minio|gateway|upstream|too many requests|send (?:\w+ )?(?:e-?)?mail|exporter|scrap(?:e|ing)'
     contains: ['redis', 'valkey', 'memcache', ' cache ', 'kafka', 'rabbit', 'amqp', 'mongo', 'mysql', 'mariadb', 'elastic',
-      'smtp', ' s3 ', 'minio', 'gateway', 'upstream', 'too many requests', 'http://', 'https://', 'mail', 'exporter', 'scrap',
-      ' idle ', 'sleeping', 'nothing to do', 'no new ', 'no more ', 'no work', 'no job', 'no task', 'no message', 'waiting for',
-      'empty', 'GET /', 'HEAD /', ' agent:', ' agent.', ' 25 ', ' 80 ', ' 443 ', ' 465 ', ' 587 ', ' 1025 ', ' 1433 ', ' 1521 ',
-      ' 2181 ', ' 3306 ', ' 4222 ', ' 4317 ', ' 4318 ', ' 5671 ', ' 5672 ', ' 6379 ', ' 8080 ', ' 8443 ', ' 9000 ', ' 9090 ',
-      ' 9092 ', ' 9200 ', ' 11211 ', ' 26379 ', ' 27017 ']
-    examples: ['[DEBUG] agent: Check status updated: check=service:shop/pg1', 'write failed: redis: connection refused', 'GET /health 200 OK', 'caller=postgres_exporter.go:731', 'queue is empty']
-    near_misses: ['write failed: timeout expired', 'POST https://shop/orders: database timeout', 'write failed, sleeping']
+      'smtp', ' s3 ', 'minio', 'gateway', 'upstream', 'too many requests', 'mail', 'exporter', 'scrap']
+    examples: ['write failed: redis: connection refused', 'caller=postgres_exporter.go:731']
+    near_misses: ['write failed: timeout expired']
+  - trait: names_other_matter
+    events: [client.succeeded, client.failed]
+    pattern: '(?i)^(?!.*(?:err|fail|fatal|time.?out|retry|connect)).*\b(?:idle|sleeping|nothing to do|no (?:new |more )?(?:work|jobs?|tasks?|messages)|waiting for (?:new )?(?:work|jobs?|tasks?|messages)|queue (?:is )?empty)\b'
+    contains: [' idle ', 'sleeping', 'nothing to do', 'no new ', 'no more ', 'no work', 'no job', 'no task', 'no message',
+      'waiting for', 'empty']
+    examples: ['queue is empty']
+    near_misses: ['write failed, sleeping']
+  - trait: names_other_matter
+    events: [client.succeeded, client.failed]
+    pattern: '(?::|\d'', )(?:25|80|443|465|587|1025|1433|1521|2181|3306|4222|431[78]|567[12]|6379|8080|8443|9000|909[02]|9200|11211|26379|27017)\b(?![:.,]\d)(?<!\d\d:25|:\d\d:\d\d)'
+    contains: [' 25 ', ' 80 ', ' 443 ', ' 465 ', ' 587 ', ' 1025 ', ' 1433 ', ' 1521 ', ' 2181 ', ' 3306 ', ' 4222 ', ' 4317 ',
+      ' 4318 ', ' 5671 ', ' 5672 ', ' 6379 ', ' 8080 ', ' 8443 ', ' 9000 ', ' 9090 ', ' 9092 ', ' 9200 ', ' 11211 ', ' 26379 ',
+      ' 27017 ']
+    examples: ['dial tcp 192.0.2.9:6379: connect: connection refused']
+    near_misses: ['21:57:25 write failed']
   - trait: names_driver
     events: [client.failed, client.write_failed, client.connect_failed]
     pattern: '^psql:|PG::|PSQLException|org\.postgresql\.|(?:psycopg2?|asyncpg|pg8000)[./]|Npgsql\.|Postgrex\.|/pg(?:-pool)?/|jackc/pg|SQLSTATE\[|: (?:connection )?timeout expired|query_wait_timeout'
