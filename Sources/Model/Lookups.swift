@@ -5,7 +5,9 @@ extension Collection {
 
 extension Array {
   /// The element of a source, in a list with one for each; nil if the list is too short.
-  public subscript(source: SourceID) -> Element? { indices.contains(source.index) ? self[source.index] : nil }
+  @inlinable public subscript(source: SourceID) -> Element? {
+    indices.contains(source.index) ? self[source.index] : nil
+  }
 }
 
 extension Instant {

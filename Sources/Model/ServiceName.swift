@@ -55,7 +55,7 @@ package struct ServiceName: Sendable {
   /// Whether a part of a cluster is usually named so.
   package var resemblesCluster: Bool {
     let isTool: Bool = ["admin", "exporter"].contains(where: name.includes)
-    return !isTool && stem.contains { word in Self.clusterWords.contains(where: word.contains) }
+    return !isTool && stem.contains { word in Self.clusterWords.contains(where: String(word).includes) }
   }
 
   /// Whether it is an auxiliary service that is named after another program, as `haproxy-exporter` is.

@@ -18,12 +18,13 @@ extension Silences {
 
   /// The regular writers that have fallen silent, however long ago, although the logs that they are in go on.
   package var silentProbes: [SteadyWriter] {
-    tracks.clients.outsiders.writers.filter { writer in
+    let overdue: SourceID? = overdueClient?.source
+    return tracks.clients.outsiders.writers.filter { writer in
       let isSilent: Bool =
         tracks.coverage.end(ofFileOf: writer.lastWrite.source) ?? writer.lastWriteAt
         > writer.lastWriteAt + max(writer.longestPause, Horizon.trouble)
       return writer.isRegular && isSilent && !isAccountedFor(after: writer.lastWrite)
-        && overdueClient?.source != writer.lastWrite.source
+        && overdue != writer.lastWrite.source
     }
   }
 

@@ -24,6 +24,7 @@ public struct LogCoverage: Sendable {
   private let witnesses: Hearing
   let sources: [Source]
   private let sourcesByInput: [Int: [Int]]
+  private let endsOfInputs: [Int: Instant]
   let whole: Period
   let timing: Timing
   let routine: RoutineLines
@@ -46,6 +47,10 @@ public struct LogCoverage: Sendable {
     }
     self.bySource = bySource
     sourcesByInput = Dictionary(grouping: sources.indices) { sources[$0].input }
+    let ends: [(Int, Instant)] = zip(sources, bySource).compactMap { source, heard in
+      heard.times.last.map { (source.input, $0) }
+    }
+    endsOfInputs = Dictionary(ends, uniquingKeysWith: max)
     witnesses = Hearing(merging: zip(contents, bySource).filter { !$0.0.isClients }.map(\.1))
     let all = contents.contains(where: \.isClients) ? Hearing(merging: bySource) : witnesses
     gaps = all.silences(ofAtLeast: Self.shortestGap).filter { silence in
@@ -107,8 +112,7 @@ public struct LogCoverage: Sendable {
   /// The last time of any source in the same file; a block of a post ends with its own last line.
   func end(ofFileOf source: SourceID) -> Instant? {
     if isBlock(source) { return times(of: source).last }
-    let neighbours = sources[source].flatMap { sourcesByInput[$0.input] } ?? []
-    return neighbours.compactMap { times(of: SourceID($0)).last }.max()
+    return sources[source].flatMap { endsOfInputs[$0.input] }
   }
 
   /// When the file of a line ends; without a line, nothing was heard.
