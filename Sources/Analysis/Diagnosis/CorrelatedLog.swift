@@ -1,7 +1,7 @@
 public import Model
 
 /// The result of correlation; remedies and the description of the input are added later.
-public struct CorrelatedLog: Sendable, ReadsObservations {
+public final class CorrelatedLog: Sendable, ReadsObservations {
   public let observations: Observations
   package let writes: WritesTrack
   /// The facts of each incident, in the order of `incidents`.

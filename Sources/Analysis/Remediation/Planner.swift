@@ -5,7 +5,7 @@ package import Model
 /// Says what makes a cluster whole, from its state at the end of the log.
 ///
 /// Incidents only add what a state cannot say, such as which writes a member alone has.
-package struct Planner {
+package final class Planner {
   private let lines: NotableLines
   private let advice: Advice
   /// Whether a client fails or hangs, although no outage is shown.

@@ -2,7 +2,7 @@ import Algorithms
 import Model
 
 /// A member's loss in its incident, from which hypotheses about the cause are weighed.
-struct LossSigns {
+final class LossSigns {
   let facts: IncidentFacts
   let loss: MemberLoss
 

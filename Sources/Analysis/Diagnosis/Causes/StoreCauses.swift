@@ -104,7 +104,7 @@ extension RootCauseReader {
 }
 
 /// What the lines say about the DCS while the old primary could not use it.
-private struct StoreSigns {
+private final class StoreSigns {
   let facts: IncidentFacts
   let member: String
   let own: Occurrence?

@@ -2,7 +2,7 @@ import Algorithms
 public import Model
 
 /// One incident with all facts from which its phases, causes and findings are derived.
-public struct IncidentFacts: Sendable, ReadsObservations {
+public final class IncidentFacts: Sendable, ReadsObservations {
   public let observations: Observations
   public let draft: IncidentDraft
   public let kind: IncidentKind

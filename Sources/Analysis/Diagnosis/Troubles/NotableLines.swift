@@ -1,7 +1,7 @@
 package import Model
 
 /// Writes the chosen troubles into a report: as lines, as findings, and as incidents.
-package struct NotableLines {
+package final class NotableLines {
   package let choice: TroubleChoice
   package let words: TroubleWords
 

@@ -1,7 +1,7 @@
 package import Model
 
 /// Chooses the troubles that a report tells, and the one among them that decides.
-package struct TroubleChoice {
+package final class TroubleChoice {
   package let log: CorrelatedLog
   /// The most telling first.
   package let troubles: [RuleEpisode]

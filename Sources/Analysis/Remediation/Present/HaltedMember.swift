@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 
 /// A member that `check` has found stopped, frozen or off its network, and the kind of cure that it needs.
-struct HaltedMember {
+final class HaltedMember {
   enum Need {
     case start
     /// Woken up, it would be a second primary.

@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 
 /// Judges a standby by its positions, since its receiver says "streaming" for a minute after the last packet.
-struct ReplicaProgress {
+final class ReplicaProgress {
   private let answer: InsideAnswers.Member
   private let server: ServerFacts
   private let configuration: DynamicConfiguration

@@ -2,7 +2,7 @@ import Diagnosis
 import Model
 
 /// Turns a step into the texts of a report: all of it for scripts and `--full`, and a brief form for the first screen.
-struct StepWriter {
+final class StepWriter {
   private let step: Step
   private let writer: CommandWriter
   private var context: AdviceContext { writer.context }

@@ -1,7 +1,7 @@
 import Model
 
 /// The status of a cluster, and the fact that its headline tells.
-struct Decision {
+final class Decision {
   /// What is known of everything besides writes, from best to worst.
   enum Standing: Comparable {
     case well, notCovered, wrong

@@ -13,7 +13,7 @@ public struct ScreenSize: Hashable, Sendable {
 }
 
 /// The screen of a live run, which depends only on the state, the view and the size.
-public struct LiveScreen {
+public final class LiveScreen {
   let state: LiveState
   let view: ViewState
   let size: ScreenSize

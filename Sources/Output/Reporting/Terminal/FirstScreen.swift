@@ -1,7 +1,7 @@
 package import Model
 
 /// The first screen in parts, for the live screen to put its own rows between them.
-package struct FirstScreen {
+package final class FirstScreen {
   /// The state in one word, such as `OUTAGE`.
   package let word: String
   /// Not yet escaped.

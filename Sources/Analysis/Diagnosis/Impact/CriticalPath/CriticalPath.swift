@@ -1,7 +1,7 @@
 import Model
 
 /// What clients waited for during a write outage, and how the waits depend on each other.
-struct CriticalPath: Sendable {
+final class CriticalPath: Sendable {
   let facts: IncidentFacts
   let outage: ImpactWindow?
   /// Nil without an outage, or if the outage is not over.

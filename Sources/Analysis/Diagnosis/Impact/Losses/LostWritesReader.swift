@@ -4,7 +4,7 @@ import Model
 ///
 /// Each logged client's lost writes are counted first. The servers' lines then speak for the other clients. `none`
 /// always needs a proof, and its scope says for whom that holds.
-struct LostWritesReader {
+final class LostWritesReader {
   let facts: IncidentFacts
   let present: Present?
   let change: LeadershipChange?
