@@ -103,7 +103,7 @@ let package = Package(
     module("Support/Hashing", on: ["CSodium"]),
     module("Support/Secrets", settings: hotSettings),
     module("Support/JSON", settings: hotSettings),
-    module("Support/WebClient", on: ["Platform"]),
+    module("Support/WebClient", on: ["Platform"], settings: compactSettings),
 
     // MARK: Input: from bytes to events
     // SwiftPM compiles what a plugin's tool needs two more times, so these two are apart from Model and Reading.
@@ -129,10 +129,10 @@ let package = Package(
     module("Analysis/Analyzer", on: ["Reading", "BundledParsers", "Configuration", "Remediation"]),
 
     // MARK: Remote: logs and answers from other machines
-    module("Remote/HostAccess", on: ["Reading", "Secrets", "WebClient"], embedsFiles: true),
-    module("Remote/DockerAccess", on: ["Configuration", "HostAccess"]),
+    module("Remote/HostAccess", on: ["Reading", "Secrets", "WebClient"], embedsFiles: true, settings: compactSettings),
+    module("Remote/DockerAccess", on: ["Configuration", "HostAccess"], settings: compactSettings),
     module("Remote/LogStores", on: ["Hashing", "Analyzer", "WebClient"]),
-    module("Remote/Postgres", on: ["Platform"]),
+    module("Remote/Postgres", on: ["Platform"], settings: compactSettings),
     module(
       "Remote/Probing",
       on: ["ClusterFacts", "DockerAccess", "Postgres"],
@@ -141,7 +141,12 @@ let package = Package(
     ),
 
     // MARK: Output: for people, scripts and agents
-    module("Output/Reporting", on: ["Hashing", "Configuration", "Remediation"], embedsFiles: true),
+    module(
+      "Output/Reporting",
+      on: ["Hashing", "Configuration", "Remediation"],
+      embedsFiles: true,
+      settings: compactSettings
+    ),
     module("Output/Live", on: ["Analyzer", "Reporting", "HostAccess"] + nio),
     module("Output/Monitor", on: ["Reporting", "Postgres"], settings: compactSettings),
     module("Output/Bundles", on: ["FailscopeKit"]),
