@@ -90,6 +90,12 @@ extension Placement {
       }
       last[source] = time
     }
+    // A client has no readings; its folded lines show when it wrote.
+    for (mark, placed) in zip(table.marks, times) where last[mark.source] == nil {
+      guard let folded = mark.event.flatMap({ events[$0].folded }), let time = placed?.at else { continue }
+      let start: Int64 = max(time - folded.milliseconds, stretches[mark.source].last?.upperBound.milliseconds ?? .min)
+      if start <= time { stretches[mark.source].append(Instant(milliseconds: start)...Instant(milliseconds: time)) }
+    }
     return stretches
   }
 

@@ -83,10 +83,13 @@ struct StoryFolding {
         folds[index].rank = max(folds[index].rank, new.rank)
         return
       }
-      if index >= closed, distance <= Self.reach, !standsAlone, !Self.neverFolded.contains(line.kind) {
-        latest[key]?.messages[message, default: 0] += 1
+      // Lines that were only counted fill the time before this one.
+      let pause: Double = distance - Double(line.folded?.milliseconds ?? 0) / 1000
+      if index >= closed, pause <= Self.reach, !standsAlone, !Self.neverFolded.contains(line.kind) {
+        let lines: Int = 1 + (line.folded?.count ?? 0)
+        latest[key]?.messages[message, default: 0] += lines
         (folds[index].last, folds[index].rank) = (line, max(folds[index].rank, new.rank))
-        folds[index].count += 1
+        folds[index].count += lines
         folds[index].varying.formUnion(differing)
         return
       }
