@@ -102,6 +102,51 @@ struct FoldingTests {
     #expect(result.report.input.warnings.contains { $0.contains("only counted") })
   }
 
+  @Test(
+    "The rounds of a loop are counted exactly, and folded unless the server works in between",
+    arguments: [false, true]
+  )
+  func loops(works: Bool) throws {
+    let failing = ["starting PostgreSQL 16.4 on x86_64-pc-linux-gnu", "database system is shut down"]
+    let messages = failing + (works ? ["database system is ready to accept connections"] : [])
+    let lines = (0..<300).flatMap { round in
+      messages.map { "2026-03-01 \(Self.clock(round * 10)).000 UTC [\(round + 9)] LOG:  \($0)\n" }
+    }
+    var (table, kept) = (SourceTable(), Classified())
+    var scanner = InputScanner(input: .standardInput)
+    var classifier = Classifier(catalogue: Self.catalogue, folding: RoutineFolding(allowance: 0, rounds: 20))
+    let batch = scanner.feed(Array(lines.joined().utf8), into: &table)
+    classifier.consume(try #require(batch), into: &kept)
+    classifier.finish(into: &kept)
+    #expect(kept.events.reduce(0) { $0 + 1 + ($1.folded?.count ?? 0) } == lines.count)
+    #expect(works ? kept.events.count == lines.count : kept.events.count < 100)
+    #expect(kept.events.map(\.line).max() == lines.count)
+    #expect(kept.thinned.count == (works ? 0 : failing.count))
+  }
+
+  @Test func tellsAFoldedLoopAsTheWholeOne() throws {
+    let lines = (0..<300).flatMap { round -> [String] in
+      let time = "2026-03-01 \(Self.clock(round * 10))"
+      return [
+        "pg1 | \(time),100 INFO: no action. I am (pg1), the leader with the lock",
+        "probe | \(time),200 [INFO] Inserted row \(round)",
+        "pg2 | \(time),300 INFO: starting as a secondary",
+        "pg2 | \(time).400 UTC [\(round)] PANIC:  could not locate a valid checkpoint record",
+        "pg2 | \(time),500 ERROR: postmaster is not running",
+      ]
+    }
+    let folded = try Self.analysis(of: lines, RoutineFolding(allowance: 0, rounds: 20))
+    let whole = try Self.analysis(of: lines, .none)
+    #expect(folded.events.count * 3 < whole.events.count)
+    #expect(
+      folded.report.incidents.flatMap(\.timeline).map(\.summary)
+        == whole.report.incidents.flatMap(\.timeline).map(\.summary)
+    )
+    #expect(folded.report.incidents.map(\.title) == whole.report.incidents.map(\.title))
+    #expect(folded.report.coverage.map(\.gaps) == whole.report.coverage.map(\.gaps))
+    #expect(folded.report.verdict == whole.report.verdict)
+  }
+
   @Test func foldsLinesWhoseClockStandsStill() throws {
     let beat = "2026-03-01 10:00:00,100 INFO: no action. I am (pg1), the leader with the lock"
     var (table, kept) = (SourceTable(), Classified())

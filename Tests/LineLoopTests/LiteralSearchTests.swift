@@ -70,7 +70,7 @@ struct LiteralSearchTests {
       let (template, expected) = (LineTemplate(line.span, without: time), LineTemplate(plain.span, without: nil))
       #expect(template.words == expected.words && template.wordCount == words.count)
       #expect(template.isEmpty == runs.isEmpty)
-      #expect(template.counter == number.flatMap { Int(String(decoding: $0, as: UTF8.self)) })
+      #expect(template.counter == number.flatMap { Int(String(decoding: $0, as: UTF8.self)) } ?? -1)
       let other = plain + [0x7A]
       let otherWords = LineTemplate(other.span, without: nil).words
       #expect(template.words != otherWords)

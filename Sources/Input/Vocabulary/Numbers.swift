@@ -254,7 +254,7 @@ extension Field {
 
 extension Trait {
   /// The index in `allCases`, for lookup tables.
-  public var number: Int {
+  @inlinable public var number: Int {
     switch self {
     case .renewsLock: 0
     case .taskStarts: 1

@@ -10,10 +10,21 @@ public struct LineSifter: ~Copyable {
   public var sources: [SourceState] = []
   public var retention = Retention()
   public var buffers = RoutineBuffers()
+  /// The later stages keep their shapes in it, too.
+  public var shapes: ShapeTable
   private var finder: MessageFinder
+  private var search: ShapeSearch?
+  /// By the number of a shape; nil if nothing is proven.
+  private var answers: [SiftedShape?] = []
 
-  public init(_ tables: ParserTables, patterns: any MessagePatterns) {
-    finder = MessageFinder(tables, patterns: patterns)
+  public init(_ tables: ParserTables, patterns: any MessagePatterns, shapes limits: ShapeTable.Limits) {
+    (finder, shapes) = (MessageFinder(tables, patterns: patterns), ShapeTable(limits))
+  }
+
+  public mutating func proof(of shape: Shape) -> ShapeProof {
+    let search: ShapeSearch = search ?? ShapeSearch(finder.tables)
+    self.search = search
+    return search.proof(of: shape)
   }
 
   /// Whether the loop stops at each line of a source.
@@ -37,8 +48,14 @@ public struct LineSifter: ~Copyable {
       let record: LineRecord = lines[index]
       let source = Int(record.source)
       guard sources.indices.contains(source), record.range.upperBound <= bytes.count else { break }
-      let line: Span<UInt8> = bytes.extracting(record.range)
-      if line.isEmpty, !sources[source].hasOpenRecord {
+      let whole: Span<UInt8> = bytes.extracting(record.range)
+      guard !sources[source].isWatched, !sources[source].hasOpenRecord, whole.count <= LineRecord.longestLine else {
+        break
+      }
+      var length: Int = whole.count
+      while whole[orZero: length &- 1].isBlank { length &-= 1 }
+      let line: Span<UInt8> = whole.extracting(first: length)
+      if line.isEmpty {
         // A bundle has an empty line for each one that it leaves out.
         sources[source].lines &+= 1
         sources[source].recognizedLines &+= 1
@@ -46,9 +63,10 @@ public struct LineSifter: ~Copyable {
         continue
       }
       let named: Int32 = programs.indices.contains(Int(record.program)) ? programs[Int(record.program)] : -1
-      guard let found = finder.find(line, at: index, among: lines, in: bytes, named: named, &sources[source]) else {
-        break
-      }
+      guard line[length &- 1] > .blank,
+        let found = proven(line, named: named, &sources[source])
+          ?? finder.find(line, at: index, among: lines, in: bytes, named: named, &sources[source])
+      else { break }
       let reading = LineReading(record, arrival: firstArrival &+ index, own: found.time)
       if found.routine != .noise {
         let head: Int32 = sources[source].heads[0]
@@ -61,6 +79,33 @@ public struct LineSifter: ~Copyable {
       index &+= found.lines
     }
     return Stop(index: index, found: nil)
+  }
+
+  /// What `MessageFinder` would find in a line, if that is proven for its shape.
+  @inline(__always)
+  private mutating func proven(_ line: Span<UInt8>, named: Int32, _ source: inout SourceState) -> MessageFinder.Found? {
+    let isIndented: Bool = line[0].isBlank
+    guard
+      isIndented || !source.awaitsReason && source.heads[0] >= 0 && !finder.tables.head(Int(source.heads[0])).isRecord
+    else { return nil }
+    // No head of the source decides whether a line is a continuation.
+    let context = ShapeTable.Context(.sifter, isIndented ? HeadMemory() : source.heads, named: named)
+    switch shapes.find(line, context) {
+    case .known(let number): return answers[number]?.found(in: line, &source)
+    case .unknown: return nil
+    case .due: return prove(line, context, named: named, heads: source.heads)?.found(in: line, &source)
+    }
+  }
+
+  @inline(never)
+  private mutating func prove(_ line: Span<UInt8>, _ context: ShapeTable.Context, named: Int32, heads: HeadMemory)
+    -> SiftedShape?
+  {
+    var shape: Shape = shapes.shape(of: line, context)
+    let proof: ShapeProof = proof(of: shape)
+    let answer = SiftedShape(&shape, proof, after: heads, named: named, &finder)
+    answers.store(answer, forShape: shapes.add(shape, context))
+    return answer
   }
 }
 

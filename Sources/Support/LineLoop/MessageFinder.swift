@@ -6,6 +6,7 @@ public struct MessageFinder {
     /// `never` also for noise that may tell of trouble.
     var routine: LineRoutine = .noise
     var isRecognized: Bool
+    var isContinuation: Bool = false
     /// Only a row of a table has several.
     var lines: Int = 1
     /// In the line, or else in `decoded`.
@@ -13,8 +14,8 @@ public struct MessageFinder {
     var isDecoded: Bool = false
   }
 
-  private let tables: ParserTables
-  private let patterns: any MessagePatterns
+  let tables: ParserTables
+  let patterns: any MessagePatterns
   private let hasUsersSigns: Bool
   private var matcher = HeadMatcher()
   /// For heads whose results are not needed.
@@ -36,12 +37,10 @@ public struct MessageFinder {
     named: Int32,
     _ source: inout SourceState
   ) -> Found? {
-    let needsTrimming: Bool = line.count > LineRecord.longestLine || line[orZero: line.count &- 1] <= .blank
-    guard !needsTrimming, !source.isWatched, !source.hasOpenRecord else { return nil }
     // A user's sign may stand in any line, also in noise.
     if hasUsersSigns, tables.hasSign(in: line, message: nil, scope: SignScope.users) { return nil }
     if line[0].isBlank, isContinuation(line, named: named, &source) {
-      return Found(isRecognized: source.isRecordRecognized)
+      return Found(isRecognized: source.isRecordRecognized, isContinuation: true)
     }
     guard !source.awaitsReason, source.heads[0] >= 0 else { return nil }
     let latest: TableHead = tables.head(Int(source.heads[0]))
@@ -51,7 +50,7 @@ public struct MessageFinder {
     guard let isSure = takeLatestHead(of: line, named: named, &source) else { return nil }
     let head: TableHead = tables.head(Int(source.heads[0]))
     let message: Int = matcher.fit.message
-    let (slot, routine) = findMessage(at: message, of: line, level: matcher.fit.level, head, &source)
+    let (slot, routine) = findMessage(at: message, of: line, level: matcher.fit.level, head)
     guard isSure || routine == .noise || !hasMoreSpecific(among: head.moreSpecific, line, &source.times) else {
       return nil
     }
@@ -63,6 +62,9 @@ public struct MessageFinder {
       message: message..<line.count
     )
   }
+
+  /// That of the last line that had a head with a layout.
+  var fit: HeadFit { matcher.fit }
 
   @inline(__always)
   func buffer(for found: Found, of line: Span<UInt8>, source: Int32, among buffers: inout RoutineBuffers) -> Int? {
@@ -87,11 +89,11 @@ public struct MessageFinder {
   /// Nil if none fits; false if a more specific head may fit, too, but would find the same message.
   @inline(__always)
   private mutating func takeLatestHead(of line: Span<UInt8>, named: Int32, _ source: inout SourceState) -> Bool? {
-    let heads: SIMD4<Int32> = source.heads
-    for turn in 0..<heads.scalarCount where heads[turn] >= 0 {
+    let heads: HeadMemory = source.heads
+    for turn in HeadMemory.turns where heads[turn] >= 0 {
       let head: TableHead = tables.head(Int(heads[turn]))
       let isForeign: Bool = named >= 0 && named != head.component
-      if isForeign, !source.relays(head.component, named: named) { continue }
+      if isForeign, !heads.relays(head.component, named: named) { continue }
       // A record in JSON or columns is tried only as the latest head.
       if head.isRecord { continue }
       guard matcher.match(head.steps, of: head.component, in: line, tables, &source.times) else { continue }
@@ -100,7 +102,7 @@ public struct MessageFinder {
       guard !matcher.fit.isWeak, !isDoubtful || line.isRelayed(message: matcher.fit.message) else { return nil }
       if turn == 0, head.decidesMessage, !isDoubtful { return head.moreSpecific.isEmpty }
       guard !hasMoreSpecific(among: head.moreSpecific, line, &source.times) else { return nil }
-      if turn > 0 { source.remember(head: heads[turn]) }
+      if turn > 0 { source.heads.remember(head: heads[turn]) }
       return true
     }
     return nil
@@ -125,16 +127,10 @@ public struct MessageFinder {
 
   /// Searches the messages of the source's latest head.
   @inline(__always)
-  private func findMessage(
-    at start: Int,
-    of line: Span<UInt8>,
-    level: Int32,
-    _ head: TableHead,
-    _ source: inout SourceState
-  ) -> (slot: Int32, routine: LineRoutine) {
+  private func findMessage(at start: Int, of line: Span<UInt8>, level: Int32, _ head: TableHead) -> (
+    slot: Int32, routine: LineRoutine
+  ) {
     let text: Span<UInt8> = line.extracting(droppingFirst: start)
-    let isAlike: Bool = source.lastMessage.head == source.heads[0] && source.lastMessage.level == level
-    if isAlike, source.lastMessage.text.equals(text) { return (source.lastMessage.slot, source.lastMessage.routine) }
     let bits = (
       level: UInt64(1) &<< UInt64(truncatingIfNeeded: level), head: UInt64(1) &<< UInt64(truncatingIfNeeded: head.index)
     )
@@ -153,10 +149,6 @@ public struct MessageFinder {
       let isEmpty: Bool = slot == TableMessage.noSlot && text.isEmpty
       if isNoticed || isEmpty || tables.hasSign(inMessageAt: start, of: line, scope: scope) { routine = .never }
     }
-    guard text.count <= LastMessage.longest else { return (slot, routine) }
-    source.lastMessage.text.assign(text)
-    (source.lastMessage.head, source.lastMessage.level) = (source.heads[0], level)
-    (source.lastMessage.slot, source.lastMessage.routine) = (slot, routine)
     return (slot, routine)
   }
 
@@ -188,6 +180,8 @@ public struct MessageFinder {
     _ source: inout SourceState
   ) -> Found? {
     let (head, first) = (tables.head(Int(source.heads[0])), lines[index].range)
+    // Blanks at the end may be inside a cell, where `Classifier` drops them.
+    guard !bytes[first.upperBound - 1].isBlank else { return nil }
     let mayGoOn: Bool = head.isTable && bytes[orZero: first.upperBound] == .lineFeed
     let text: Span<UInt8> = bytes.extracting(droppingFirst: first.lowerBound).extracting(
       first: mayGoOn ? max(first.count, LineRecord.longestRow) : first.count
@@ -198,11 +192,11 @@ public struct MessageFinder {
     var (isKnown, isSimple) = (false, count == 1)
     for place in 0..<head.places.count {
       guard let (cell, level) = records.furtherMessage(at: place, of: head, tables) else { continue }
-      let further: Found = findMessage(in: cell, of: text, level: level, head, &source)
+      let further: Found = findMessage(in: cell, of: text, level: level, head)
       guard further.routine == .noise else { return nil }
       (isKnown, isSimple) = (isKnown || further.isRecognized, false)
     }
-    var found: Found = findMessage(in: message, of: text, level: fit.level, head, &source)
+    var found: Found = findMessage(in: message, of: text, level: fit.level, head)
     (found.time, found.lines, found.isRecognized) = (fit.time, count, isKnown || found.isRecognized)
     return found.routine == .noise || isSimple ? found : nil
   }
@@ -211,15 +205,14 @@ public struct MessageFinder {
     in cell: Cell,
     of record: Span<UInt8>,
     level: Int32,
-    _ head: TableHead,
-    _ source: inout SourceState
+    _ head: TableHead
   ) -> Found {
     guard cell.needsDecoding(in: record) else {
-      return findMessage(within: cell.text, of: record, level: level, head, &source)
+      return findMessage(within: cell.text, of: record, level: level, head)
     }
     decoded.removeAll(keepingCapacity: true)
     cell.decode(record, to: &decoded)
-    var found: Found = findMessage(within: decoded.indices, of: decoded.span, level: level, head, &source)
+    var found: Found = findMessage(within: decoded.indices, of: decoded.span, level: level, head)
     found.isDecoded = true
     return found
   }
@@ -228,11 +221,10 @@ public struct MessageFinder {
     within range: Range<Int>,
     of bytes: Span<UInt8>,
     level: Int32,
-    _ head: TableHead,
-    _ source: inout SourceState
+    _ head: TableHead
   ) -> Found {
     let message: Range<Int> = bytes.trimming(range)
-    let (slot, routine) = findMessage(at: 0, of: bytes.extracting(message), level: level, head, &source)
+    let (slot, routine) = findMessage(at: 0, of: bytes.extracting(message), level: level, head)
     return Found(slot: slot, routine: routine, isRecognized: slot != TableMessage.noSlot, message: message)
   }
 

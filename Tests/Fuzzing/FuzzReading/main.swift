@@ -23,11 +23,19 @@ enum Fuzzer {
   static func read(_ bytes: UnsafeBufferPointer<UInt8>) {
     let written = try? System.withFile(path, .writeOnly, options: [.create, .truncate]) { try $0.writeAll(bytes) }
     precondition(written == bytes.count)
+    let folding: RoutineFolding = bytes.count.isMultiple(of: 2) ? .none : .inOrder
+    let plain: [Event] = events(folding, shapes: .off)
+    // Proving every line takes ten times as long as reading it.
+    if bytes.count % 16 < 2 { precondition(events(folding, shapes: .eager) == plain) }
+  }
+
+  private static func events(_ folding: RoutineFolding, shapes: ShapeTable.Limits) -> [Event] {
     var reader = LineReader(plan: InputPlan(paths: [path]))
-    var classifier = Classifier(catalogue: catalogue, folding: bytes.count.isMultiple(of: 2) ? .none : .inOrder)
+    var classifier = Classifier(catalogue: catalogue, folding: folding, shapes: shapes)
     var classified = Classified()
     while let batch = reader.next() { classifier.consume(batch, into: &classified) }
     classifier.finish(into: &classified)
+    return classified.events
   }
 }
 

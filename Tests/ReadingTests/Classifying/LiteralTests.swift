@@ -18,7 +18,7 @@ struct LiteralTests {
       let hits = finder.hits(in: line.span)
       for trait in Trait.allCases {
         let expected = finder.range(of: trait, in: line.span, among: hits.groups) != nil
-        let has = finder.has(trait, in: line.span, hits: hits)
+        let has = finder.has(trait, in: line.span, among: hits.groups)
         #expect(has == expected, "\(trait) in \(String(decoding: line, as: UTF8.self))")
         found += has ? 1 : 0
       }
@@ -27,18 +27,18 @@ struct LiteralTests {
   }
 
   @Test("No example of a message with an event is passed over")
-  func examples() {
+  func examples() throws {
     let catalogue = BundledParserTests.catalogue
     var recognizer = Recognizer(catalogue)
-    let literals = RuleLiterals(catalogue, besides: recognizer.traitFinder.literals)
+    let words = try #require(ClientWords(catalogue))
     let lines = catalogue.messages.filter { $0.event != nil }.flatMap(\.examples).map(\.line)
     var source = SourceState()
     var passedOver: [String] = []
     for line in lines {
       let padded = OwnedText(line.utf8)
-      let (_, need) = literals.search(padded.text) {
-        recognizer.mayHaveMessage(of: $0, hasInnerLiteral: $1, padded.text, &source)
-      }
+      let short = recognizer.traitFinder.hits(in: padded.text.bytes.span).groups
+      let groups = recognizer.ruleLiterals().groups(in: padded.text.bytes.span, besides: short)
+      let need = recognizer.need(of: padded.text, among: groups, words, &source.times)
       if need == .nothing, case let found = recognizer.recognize(padded.text, &source, named: -1),
         recognizer.hasEvent(found)
       {

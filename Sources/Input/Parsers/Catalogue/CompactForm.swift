@@ -9,7 +9,8 @@ extension ParserCatalogue {
     let text = Separator.row.joining(rows.map { Separator.list.joining($0.map(Separator.text.joining)) })
     // The tables must fit the definitions as they are read back.
     let unpacked = Self(definitions: text, tables: [])
-    return (text, TableWriter.tables(of: unpacked.components.map(\.unpacked), troubles: troubles.map(\.rule)).words)
+    let components: [CatalogueComponent] = unpacked.components.map(\.unpacked)
+    return (text, TableWriter.tables(of: components, troubles: troubles.map(\.rule), traits: unpacked.traits).words)
   }
 
   /// The compact form is trusted to be well-formed.

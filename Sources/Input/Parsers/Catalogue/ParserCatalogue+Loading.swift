@@ -13,7 +13,7 @@ extension ParserCatalogue {
     diagnostics += add(new)
     for index in components.indices { diagnostics += components[index].check(rank: rank) }
     if findsLiterals { findLiterals(rank: rank) }
-    tables = TableWriter.tables(of: components, troubles: troubles.map(\.rule))
+    tables = TableWriter.tables(of: components, troubles: troubles.map(\.rule), traits: traits)
     if rank < 0 { words = words.adding(wordsOf: self, rank: rank) }
     return diagnostics
   }

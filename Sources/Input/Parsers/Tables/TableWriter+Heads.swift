@@ -36,6 +36,24 @@ extension TableWriter {
     let candidates = (0...UInt8.max).map { byte in add(heads.indices.filter { beginnings[$0](byte) }.map { Int32($0) })
     }
     lists.candidates = add(candidates)
+    let words: [[UInt8]] = heads.flatMap(Self.words) + components.flatMap(\.levels).map { Array($0.word.utf8) }
+    let stored: [TableList<UInt8>] = Set(words).sorted { $0.lexicographicallyPrecedes($1) }.map { add($0) }
+    lists.layoutWords = add(stored)
+  }
+
+  /// The texts that a head looks for, apart from its levels.
+  private static func words(of placed: PlacedHead) -> [[UInt8]] {
+    let keys: [String] = placed.head.record.map { $0.names + $0.requires + $0.inside } ?? []
+    var words: [[UInt8]] = keys.map { Array($0.trimmingPrefix("!").utf8) } + [[]]
+    for (index, step) in placed.steps.enumerated() {
+      words[words.count - 1] += step.bytes
+      // Two months have only hexadecimal digits, but are shorter than an identifier.
+      let isApart: Bool =
+        step.takesBlanks && (index == 0 || !words[words.count - 1].isEmpty || placed.steps[index - 1].takesBlanks)
+      if step.is(.monthName), !isApart { words += [Array("feb".utf8), Array("dec".utf8)] }
+      if !step.is(.literal) || step.takesBlanks { words.append([]) }
+    }
+    return words.filter { !$0.isEmpty }
   }
 
   private mutating func places(of shape: RecordShape, _ levels: [LevelWord]) -> [TablePlace] {

@@ -4,15 +4,23 @@ import Vocabulary
 struct TableWriter {
   private var bytes = [UInt8](repeating: 0, count: MemoryLayout<TableDirectory>.size)
 
-  static func tables(of components: [CatalogueComponent], troubles: [TroubleRule]) -> ParserTables {
+  static func tables(of components: [CatalogueComponent], troubles: [TroubleRule], traits: [TraitDefinition] = [])
+    -> ParserTables
+  {
     var (writer, lists) = (TableWriter(), TableDirectory())
     writer.addHeads(of: components, to: &lists)
     writer.addMessages(of: components, rules: MessageRules(troubles, components), to: &lists)
     writer.addSigns(of: troubles, components, to: &lists)
+    let rules: ParserTables = writer.tables(with: lists)
+    writer.addLiterals(in: rules, components, traits: traits, to: &lists)
+    return writer.tables(with: lists)
+  }
+
+  private mutating func tables(with lists: TableDirectory) -> ParserTables {
     // The block consists of whole words.
-    _ = writer.add([UInt64]())
-    writer.bytes.withUnsafeMutableBytes { $0.storeBytes(of: lists, as: TableDirectory.self) }
-    return ParserTables(words: writer.bytes.withUnsafeBytes { Array($0.bindMemory(to: UInt64.self)) })
+    _ = add([UInt64]())
+    bytes.withUnsafeMutableBytes { $0.storeBytes(of: lists, as: TableDirectory.self) }
+    return ParserTables(words: bytes.withUnsafeBytes { Array($0.bindMemory(to: UInt64.self)) })
   }
 
   mutating func add<Item: BitwiseCopyable>(_ items: [Item]) -> TableList<Item> {

@@ -47,3 +47,9 @@ final class OwnedText {
 
   deinit { text.bytes.deallocate() }
 }
+
+extension [UInt8] {
+  func withLine<Result>(_ body: (LineText) -> Result) -> Result {
+    withUnsafeBufferPointer { body(LineText(bytes: $0)) }
+  }
+}

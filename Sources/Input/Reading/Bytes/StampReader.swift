@@ -164,6 +164,7 @@ struct StampReader: Sendable {
   }
 
   private mutating func month(named word: Range<Int>, _ bytes: Span<UInt8>) -> Int? {
+    if word.count == 3, let english = bytes.month(at: word.lowerBound) { return english }
     if case let name = bytes.hash(word), lastMonth.name != name {
       lastMonth = (name, MonthNames.month(bytes.text(word)))
     }

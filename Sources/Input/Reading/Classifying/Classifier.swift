@@ -2,31 +2,31 @@ public import Model
 
 /// Turns batches of lines into events; the result does not depend on where the batches were cut.
 public struct Classifier: ~Copyable {
-  private var recognizer: Recognizer
-  private var events: EventBuffer
-  private var tallies: [SourceTally] = []
+  var recognizer: Recognizer
+  var events: EventBuffer
+  private(set) var tallies: [SourceTally] = []
   /// Each source's record whose quotes are still open.
   private var pending: [PendingRecord?] = []
   /// The component of each program, or -1.
   private var namedComponents: [Int32] = []
-  /// Nil for a source whose program has a parser.
-  private var outside: [OutsideLog?] = []
-  private let words: ClientWords?
-  /// Made once a source without a parser has enough lines to pay for it.
-  private var ruleLiterals: RuleLiterals?
-  /// What it has found in the last line that it has searched.
-  private var searched: (arrival: Int64, hits: LiteralSearch.Hits, need: RuleLiterals.Need)?
-  private var remarks: [RemarkReader] = []
+  /// A source's log counts only while it is watched: until a line shows that its program has a parser.
+  var outside: [OutsideLog] = []
+  let words: ClientWords?
+  /// By the number of a shape.
+  var answers: [ShapeAnswers] = []
+  /// What the search for literals has found in the last line that it has searched.
+  var searched: (arrival: Int64, traits: LineTraits, need: LineNeed)?
+  var remarks: [RemarkReader] = []
   /// The programs that stand for messages without their heads.
-  private var barePrograms: Set<Int> = []
+  private(set) var barePrograms: Set<Int> = []
   /// By a container's name without its numbers.
   private var exits: [String: Int] = [:]
   /// The header of each source's current table of members.
   private var columns: [Int: MemberColumns] = [:]
 
-  public init(catalogue: ParserCatalogue, folding: RoutineFolding = .none) {
+  public init(catalogue: ParserCatalogue, folding: RoutineFolding = .none, shapes: ShapeTable.Limits = .usual) {
     recognizer = Recognizer(catalogue)
-    events = EventBuffer(catalogue.tables, folding, recognizer.dispatcher)
+    events = EventBuffer(catalogue.tables, folding, recognizer.dispatcher, shapes: shapes)
     words = ClientWords(catalogue)
   }
 
@@ -43,7 +43,12 @@ public struct Classifier: ~Copyable {
     var index = 0
     while index < lines.count {
       var known: (head: Int, slot: Int32)?
-      if !events.loop.isWatched(Int(lines[index].source)) {
+      var lookup: ShapeTable.Lookup?
+      if events.loop.isWatched(Int(lines[index].source)) {
+        let first: Int = index
+        (index, lookup) = readProvenLines(lines, of: bytes, from: first, firstArrival: batch.firstArrival)
+        if lookup == nil, index > first { continue }
+      } else {
         let stop: LineSifter.Stop =
           events.loop.run(lines, of: bytes, from: index, firstArrival: batch.firstArrival, programs: programs.span)
         (index, known) = (stop.index, stop.found)
@@ -55,7 +60,7 @@ public struct Classifier: ~Copyable {
         while end > Int(record.start), bytes[end - 1].isBlank { end -= 1 }
         bytes.withLine(Int(record.start), end) { text in
           let reading = LineReading(record, arrival: batch.firstArrival + index)
-          consume(LineContext(text: text, reading: reading, program: Int(record.program)), known)
+          consume(LineContext(text: text, reading: reading, program: Int(record.program)), known, lookup)
         }
       }
       index += 1
@@ -76,6 +81,13 @@ public struct Classifier: ~Copyable {
     finishBatch(Array(tallies.indices))
   }
 
+  /// Turns the buffered routine lines into events, for a live log that pauses.
+  public mutating func flush(into output: inout Classified) {
+    swap(&events.output, &output)
+    defer { swap(&events.output, &output) }
+    flushBuffered()
+  }
+
   /// Resets the sampling steps and message counts after a compaction.
   public mutating func restart() { events.restart() }
 
@@ -84,28 +96,23 @@ public struct Classifier: ~Copyable {
     while events.output.tallies.count < tallies.count { events.output.tallies.append(SourceTally()) }
     for source in sources where tallies.indices.contains(source) {
       tallies[source].update(from: events.loop.sources[source])
-      tallies[source].shape = outside[source]?.shape
+      tallies[source].shape = isOutside(source) ? outside[source].shape : nil
       events.output.tallies[source] = tallies[source]
     }
   }
 
-  /// `known` has the head and the message if the loop has found them.
-  private mutating func consume(_ line: LineContext, _ known: (head: Int, slot: Int32)?) {
-    let source = line.source
-    while source >= tallies.count {
-      events.loop.sources.append(SourceState())
-      tallies.append(SourceTally())
-      pending.append(nil)
-      remarks.append(RemarkReader())
-      outside.append(words == nil ? nil : OutsideLog())
-      events.loop.sources[outside.count - 1].isWatched = words != nil
-    }
+  /// `known` has the head and the message if the loop has found them, and `lookup` says if its shape has been looked up.
+  private mutating func consume(_ next: LineContext, _ known: (head: Int, slot: Int32)?, _ lookup: ShapeTable.Lookup?) {
+    let source = next.source
+    while source >= tallies.count { addSource() }
     events.loop.sources[source].lines += 1
-    if events.loop.sources[source].hasOpenRecord, extend(line) { return }
-    guard !line.text.isEmpty else {
+    if events.loop.sources[source].hasOpenRecord, extend(next) { return }
+    guard !next.text.isEmpty else {
       events.loop.sources[source].recognizedLines += 1
       return
     }
+    var line: LineContext = next
+    if known == nil { line.shape = shape(of: line, lookup) }
     if readWithoutRules(line) { return }
     if let known,
       let found = recognizer.fitted(known.head, line.text, &events.loop.sources[source], slot: known.slot)
@@ -116,9 +123,34 @@ public struct Classifier: ~Copyable {
     if named >= 0, barePrograms.contains(line.program) {
       var (found, line) = (recognizer.bare(line.text, of: named), line)
       found.stamp = Stamp(exchange(&line.reading.outer, with: LineTime()))
-      (outside[source], events.loop.sources[source].isWatched) = (nil, false)
+      leaveToParser(source)
       return finishLine(found, line)
     }
+    if line.shape >= 0, let shape = answers[line.shape].recognized,
+      let found = recognizer.recognize(line.text, as: shape, &events.loop.sources[source].heads)
+    {
+      return finishLine(found, line)
+    }
+    readByParsers(line, named: named)
+  }
+
+  private mutating func addSource() {
+    events.loop.sources.append(SourceState())
+    tallies.append(SourceTally())
+    pending.append(nil)
+    remarks.append(RemarkReader())
+    outside.append(OutsideLog())
+    events.loop.sources[outside.count - 1].isWatched = words != nil
+  }
+
+  mutating func leaveToParser(_ source: Int) {
+    (outside[source], events.loop.sources[source].isWatched) = (OutsideLog(), false)
+  }
+
+  /// The search among all heads, also behind a time or a prefix that no head describes.
+  @inline(never)
+  private mutating func readByParsers(_ line: LineContext, named: Int) {
+    let source = line.source
     let found = recognizer.recognize(line.text, &events.loop.sources[source], named: named)
     if found.head < 0, !found.isClaimed {
       if let record = recognizer.timedProxyMessage(line.text) {
@@ -140,40 +172,12 @@ public struct Classifier: ~Copyable {
     events.loop.sources[source].hasOpenRecord = true
   }
 
-  /// Reads a line of a source without a parser as a client's, if it has no literal that any message or rule needs.
-  ///
-  /// That saves the search for its head. False if the line has to take the usual way.
-  private mutating func readWithoutRules(_ line: LineContext) -> Bool {
-    let source = line.source
-    guard events.loop.sources[source].lines > RuleLiterals.fewestLines, isOutside(source), let words,
-      remarks[source].ignores(line.text), component(of: line) < 0
-    else { return false }
-    if ruleLiterals == nil {
-      ruleLiterals = RuleLiterals(recognizer.catalogue, besides: recognizer.traitFinder.literals)
-    }
-    let found = ruleLiterals?.search(line.text) { group, isInner in
-      recognizer.mayHaveMessage(of: group, hasInnerLiteral: isInner, line.text, &events.loop.sources[source])
-        || group == words.component && words.hasMessage(in: line.text, hasInnerLiteral: isInner, recognizer.dispatcher)
-    }
-    searched = found.map { (line.reading.arrival, $0.traits, $0.need) }
-    guard let (hits, need) = found, need == .nothing else { return false }
-    var line = line
-    let plain = Recognition(text: line.text)
-    let attempts = outside[source]?.read(&line, plain, hits: hits, mayHaveMessage: false, words, &recognizer) ?? []
-    // Only a head's time is read as a clock.
-    if Stamp(events.loop.sources[source].clock.latest.own) == nil { line.reading.own = LineTime() }
-    events.sampleClock(line.reading)
-    if outside[source]?.isClient == true || events.loop.sources[source].isRecordRecognized {
-      events.loop.sources[source].recognizedLines += 1
-    }
-    if !attempts.isEmpty { emit(attempts) }
-    return true
-  }
+  func isOutside(_ source: Int) -> Bool { events.loop.isWatched(source) }
 
-  private func isOutside(_ source: Int) -> Bool { events.loop.isWatched(source) }
+  func component(of line: LineContext) -> Int { component(ofProgram: line.program) }
 
-  private func component(of line: LineContext) -> Int {
-    namedComponents.indices.contains(line.program) ? Int(namedComponents[line.program]) : -1
+  func component(ofProgram program: Int) -> Int {
+    namedComponents.indices.contains(program) ? Int(namedComponents[program]) : -1
   }
 
   /// Appends a line to the source's open record; false if it begins a new one.
@@ -223,35 +227,37 @@ public struct Classifier: ~Copyable {
     }
     let isRecognized = isClaimed || found.head < 0 && events.loop.sources[source].isRecordRecognized
     if found.component >= 0 { events.loop.sources[source].components |= 1 << UInt64(min(found.component, 63)) }
+    let facts: TextFacts = facts(of: found, line)
     let isError =
       found.head >= 0
       ? !isClaimed && recognizer.level(of: found) ?? .info >= .error
-      : !isRecognized && ErrorWords.occur(in: line.text.bytes.span)
-    let isKnown = tell(found, line, isError: isError)
+      : !isRecognized && facts.hasErrorWords ?? ErrorWords.occur(in: line.text.bytes.span)
+    let isKnown = tell(found, line, facts, isError: isError)
     if isKnown, found.head >= 0 { events.loop.sources[source].isRecordRecognized = true }
     if isRecognized || isKnown { events.loop.sources[source].recognizedLines += lines }
     if isError, !isKnown { tallies[source].keepUnrecognized(line) }
   }
 
   /// Emits the line's events and remarks; true if a rule knows a line without an event.
-  private mutating func tell(_ found: Recognition, _ line: LineContext, isError: Bool) -> Bool {
+  private mutating func tell(_ found: Recognition, _ line: LineContext, _ facts: TextFacts, isError: Bool) -> Bool {
     let (source, named, extras) = (line.source, component(of: line), recognizer.extras)
     // A client's head is any time at all, and says nothing about the program.
     let isAnyones =
       isOutside(source) && found.head >= 0 && !recognizer.hasEvent(found)
       && recognizer.role(of: found.component) == .client && extras.isEmpty
     var found = isAnyones ? Recognition(text: line.text, stamp: found.stamp) : found
-    found.mayHaveSigns = !lacksSigns(found, line)
+    found.facts = facts
     let texts = recognizer.texts
     defer { withExtendedLifetime(texts) {} }
-    remarks[source].begin(found, line, named: named, recognizer)
-    let event = emit(found, line, record: remarks[source].continued)
-    if recognizer.hasEvent(found) { remarks[source].follow(found, event, recognizer) }
-    let own = event == nil ? remarks[source].remark(found, line, isError: isError, recognizer) : (nil, false)
+    remarks[source].begin(found, line, named: named, recognizer.matcher)
+    let hasEvent: Bool = recognizer.hasEvent(found)
+    let event = hasEvent || !extras.isEmpty ? emit(found, line, record: remarks[source].continued) : nil
+    if hasEvent { remarks[source].follow(found, event, recognizer.matcher) }
+    let own = event == nil ? remarks[source].remark(found, line, isError: isError, recognizer.matcher) : (nil, false)
     if let remark = own.0 { events.output.events.append(remark) }
     for extra in extras where remarks[source].awaitsReason && !recognizer.hasEvent(extra) {
-      remarks[source].begin(extra, line, named: named, recognizer)
-      if let remark = remarks[source].remark(extra, line, isError: false, recognizer).event {
+      remarks[source].begin(extra, line, named: named, recognizer.matcher)
+      if let remark = remarks[source].remark(extra, line, isError: false, recognizer.matcher).event {
         events.output.events.append(remark)
       }
     }
@@ -259,67 +265,11 @@ public struct Classifier: ~Copyable {
     return own.1
   }
 
-  /// Whether the search for literals has ruled out all signs; the cells of a record may hide one behind escapes.
-  private func lacksSigns(_ found: Recognition, _ line: LineContext) -> Bool {
-    guard let searched, searched.arrival == line.reading.arrival, searched.need == .head else { return false }
-    return found.head < 0 || !recognizer.tables.head(found.head).isRecord
-  }
-
-  /// False if the line is left to its parser.
-  private mutating func readAsClient(_ found: Recognition, _ line: LineContext, whole: LineContext, lines: Int) -> Bool
-  {
-    let source = line.source
-    guard !recognizer.showsKnownProgram(found, line.text), outside[source]?.namesAgent == false else {
-      (outside[source], events.loop.sources[source].isWatched) = (nil, false)
-      return false
-    }
-    let role = found.component < 0 ? nil : recognizer.role(of: found.component)
-    guard !recognizer.hasEvent(found) || role != .runtime && role != .operation, let words else { return false }
-    var whole = whole
-    let known = searched.flatMap { $0.arrival == whole.reading.arrival && lines == 1 ? $0 : nil }
-    let hits = known?.hits ?? recognizer.traitFinder.hits(in: whole.text.bytes.span)
-    let mayHaveMessage: Bool = known?.need != .head || found.isClaimed || !recognizer.extras.isEmpty
-    let attempts = outside[source]?.read(&whole, found, hits: hits, mayHaveMessage: mayHaveMessage, words, &recognizer)
-    guard let attempts, outside[source]?.isClient == true else { return false }
-    // With no other source, what it quotes or says is all that there is of the cluster.
-    if tallies.count == 1 {
-      let plain = Recognition(text: line.text, stamp: found.stamp)
-      remarks[source].begin(plain, line, named: -1, recognizer)
-      if let remark = remarks[source].remark(plain, line, isError: false, recognizer).event {
-        events.output.events.append(remark)
-      }
-    }
-
-    var reading = line.reading
-    reading.own = LineTime(found.stamp)
-    events.sampleClock(reading)
-    events.loop.sources[source].recognizedLines += 1
-    // The recognizer still has the parts of the current line.
-    if let current = attempts.last, current.text == nil {
-      var found = found
-      (found.stamp, found.series) = (Stamp(current.reading.own), current.series)
-      emit(found, LineContext(text: line.text, reading: current.reading))
-    }
-    emit(attempts)
-    return true
-  }
-
-  /// Emits the attempts that have a text of their own.
-  private mutating func emit(_ attempts: [OutsideLog.Line]) {
-    for attempt in attempts {
-      guard let text = attempt.text?.text, case let line = LineContext(text: text, reading: attempt.reading) else {
-        continue
-      }
-      var found = recognizer.headless(line, slot: attempt.slot)
-      found.series = attempt.series
-      withExtendedLifetime(attempt) { _ = emit(found, line) }
-    }
-  }
-
   /// A record with several messages is never routine.
   @discardableResult
-  private mutating func emit(_ found: Recognition, _ line: LineContext, record: Int? = nil) -> Event? {
-    let count = recognizer.extras.reduce(recognizer.hasEvent(found) ? 1 : 0) { $0 + (recognizer.hasEvent($1) ? 1 : 0) }
+  mutating func emit(_ found: Recognition, _ line: LineContext, record: Int? = nil) -> Event? {
+    let dispatcher: Dispatcher = recognizer.dispatcher
+    let count: Int = (dispatcher.hasEvent(found) ? 1 : 0) + recognizer.extras.count(where: dispatcher.hasEvent)
     events.loop.sources[line.source].events += count
     guard count > 0,
       let decision = recognizer.extras.isEmpty
@@ -337,7 +287,7 @@ public struct Classifier: ~Copyable {
       events.loop.retention.epoch += 1
       flushBuffered()
     }
-    if let first { events.output.events.append(first) }
+    if let first { events.append(first) }
     for event in further { events.output.events.append(event) }
     return first
   }
@@ -391,7 +341,7 @@ public struct Classifier: ~Copyable {
         guard let found, let event = recognizer.event(found, line, folded: buffered.folded.map(FoldedRun.init)) else {
           return
         }
-        events.output.events.append(event)
+        events.append(event)
       }
     }
   }

@@ -2,7 +2,7 @@ import Model
 
 /// Collects the events to keep; routine lines go through `RoutineBuffers`.
 ///
-/// A message that exceeds `RoutineFolding.limit` counts as routine, so that no flood fills the memory.
+/// A message that exceeds `RoutineFolding.limit`, or belongs to a loop, counts as routine, so that no flood fills the memory.
 struct EventBuffer: ~Copyable {
   var loop: LineSifter
   /// The caller's value, swapped in for the duration of a batch.
@@ -10,6 +10,7 @@ struct EventBuffer: ~Copyable {
   private let tables: ParserTables
   private let folding: RoutineFolding
   private var counts: [Int]
+  private var loops = LoopFinder()
 
   struct Decision {
     /// Whether the buffered lines must be kept, too.
@@ -18,10 +19,10 @@ struct EventBuffer: ~Copyable {
     var folded: FoldedRun?
   }
 
-  init(_ tables: ParserTables, _ folding: RoutineFolding, _ dispatcher: Dispatcher) {
+  init(_ tables: ParserTables, _ folding: RoutineFolding, _ dispatcher: Dispatcher, shapes: ShapeTable.Limits) {
     (self.tables, self.folding) = (tables, folding)
     counts = [Int](repeating: 0, count: tables.lists.messages.count)
-    loop = LineSifter(tables, patterns: dispatcher)
+    loop = LineSifter(tables, patterns: dispatcher, shapes: shapes)
     (loop.retention.count, loop.retention.window) = (folding.count, folding.window)
     (loop.retention.allowance, loop.retention.readings) = (folding.allowance, folding.readings)
     (loop.retention.since, loop.retention.until) = (folding.since?.milliseconds, folding.until?.milliseconds)
@@ -39,21 +40,27 @@ struct EventBuffer: ~Copyable {
   mutating func uncount(_ found: Recognition) { counts[Int(found.slot)] -= 1 }
 
   /// Decides on a line with a single message; nil if it was buffered.
-  mutating func take(_ found: Recognition, _ line: LineContext, _ dispatcher: Dispatcher) -> Decision? {
-    let routine = tables.message(found.slot).routine
+  mutating func take(_ recognition: Recognition, _ line: LineContext, _ dispatcher: Dispatcher) -> Decision? {
+    guard let kind = dispatcher.rule(of: recognition.slot).kind else { return nil }
+    var (found, routine) = (recognition, tables.message(recognition.slot).routine)
     let reading = line.reading
+    loops.note(kind, of: line.source)
     if routine == .never {
-      let slot = Int(found.slot)
-      counts[slot] &+= 1
-      guard counts[slot] > folding.limit else { return Decision(isDisturbing: true) }
-      if counts[slot] == folding.limit &+ 1 { output.thinned.append(dispatcher.rule(of: found.slot).message.id) }
+      // Only the cluster's programs say in the same log when they work again.
+      let mayLoop: Bool = dispatcher.rule(of: found.slot).component.role.isOfCluster && !kind.isOfClient
+      let loop: UInt64? = mayLoop ? loops.loop(of: found, in: line.source, after: folding.rounds) : nil
+      if loop == nil { counts[Int(found.slot)] &+= 1 }
+      guard loop != nil || counts[Int(found.slot)] > folding.limit else { return Decision(isDisturbing: true) }
+      found.series = loop ?? found.series
+      // A client's errors end when they pause, so both ends of each pause in a flood of them are kept.
+      if kind.isClientFailure { routine = .rhythmic }
     }
     // Only a line with a time can be evicted by its age.
     let mayBuffer = found.head >= 0 || found.stamp != nil || Stamp(reading.outer) != nil
     let hasAllowance = loop.retention.allowance > 0
     if hasAllowance { loop.retention.allowance -= 1 }
     guard !hasAllowance, mayBuffer,
-      let buffer = buffer(for: found, Self.routine(ofFlood: found, dispatcher) ?? routine, line)
+      let buffer = buffer(for: found, routine, line)
     else { return Decision() }
     if loop.buffers.add(line.text.bytes.span, head: Int32(found.head), reading, to: buffer, loop.retention) {
       return nil
@@ -62,9 +69,13 @@ struct EventBuffer: ~Copyable {
     return Decision(isDisturbing: isDisturbing, folded: folded.map(FoldedRun.init))
   }
 
-  /// A client's errors end when they pause, so both ends of each pause in a flood of them are kept.
-  private static func routine(ofFlood found: Recognition, _ dispatcher: Dispatcher) -> LineRoutine? {
-    dispatcher.rule(of: found.slot).message.event?.isClientFailure == true ? .rhythmic : nil
+  /// Notes the messages that have counted as routine only for their number.
+  mutating func append(_ event: Event) {
+    output.events.append(event)
+    guard event.folded != nil, event.kind.routine(reason: event[.reason]) == .never,
+      !output.thinned.contains(event.message)
+    else { return }
+    output.thinned.append(event.message)
   }
 
   private mutating func buffer(for found: Recognition, _ routine: LineRoutine, _ line: LineContext) -> Int? {

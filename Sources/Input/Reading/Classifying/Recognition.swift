@@ -15,8 +15,7 @@ struct Recognition {
   var isOpen = false
   /// Tells apart the lines of one message that have rhythms of their own.
   var series: UInt64?
-  /// False if the line is known to have no literal of any sign.
-  var mayHaveSigns: Bool = true
+  var facts = TextFacts()
 
   var isClaimed: Bool { slot != Dispatcher.none }
 }
@@ -27,6 +26,8 @@ struct LineContext {
   var reading: LineReading
   /// The index of the program that the framing names, or -1.
   var program = -1
+  /// The number of its shape, or -1 if nothing is proven for it.
+  var shape: Int = -1
 
   var source: Int { Int(reading.source) }
 }

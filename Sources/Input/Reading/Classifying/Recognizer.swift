@@ -20,6 +20,10 @@ struct Recognizer: ~Copyable {
   /// Decoded on first use.
   private var heads: [HeadDefinition?]
   var traitFinder: TraitFinder
+  /// Made once a source without a parser has enough lines.
+  private var literals: RuleLiterals?
+  /// How often a head has fitted a record in JSON or columns, whose messages are no part of the line.
+  private(set) var recordsMatched: Int = 0
 
   static let maximumLength = LineRecord.longestLine
 
@@ -28,8 +32,39 @@ struct Recognizer: ~Copyable {
     self.isExhaustive = isExhaustive
     dispatcher = Dispatcher(catalogue, isExhaustive: isExhaustive)
     matcher = RuleMatcher(catalogue, dispatcher)
-    traitFinder = TraitFinder(catalogue.traits)
+    traitFinder = TraitFinder(catalogue)
     heads = Array(repeating: nil, count: catalogue.tables.lists.heads.count)
+  }
+
+  /// That of the last head with a layout.
+  var lastFit: HeadFit { headMatcher.fit }
+
+  mutating func ruleLiterals() -> RuleLiterals {
+    let known: RuleLiterals = literals ?? RuleLiterals(tables)
+    literals = known
+    return known
+  }
+
+  /// Of a line that the framing does not name, given all groups of its literals.
+  mutating func need(
+    of line: LineText,
+    among groups: LiteralSearch.Groups,
+    _ words: ClientWords,
+    _ times: inout TimeCache
+  )
+    -> LineNeed
+  {
+    LineNeed(groups) { group, isInner in
+      mayHaveMessage(of: group, hasInnerLiteral: isInner, line, &times)
+        || group == words.component && words.hasMessage(in: line, hasInnerLiteral: isInner, dispatcher)
+    }
+  }
+
+  /// Takes the answer for a line from its shape, in place of `recognize`.
+  @inline(__always)
+  mutating func recognize(_ line: LineText, as shape: RecognizedShape, _ heads: inout HeadMemory) -> Recognition? {
+    if !extras.isEmpty { extras = [] }
+    return shape.recognition(of: line, &heads)
   }
 
   /// Recognises a non-empty line; `named` is the component that the framing names, or -1.
@@ -48,7 +83,7 @@ struct Recognizer: ~Copyable {
     }
     if let found = search(own: false, line, &source, named) {
       if named >= 0, catalogue.components[found.component].component.role == .server {
-        (source.relay, source.relayed) = (Int32(named), Int32(found.component))
+        source.heads.noteRelay(of: Int32(found.component), by: Int32(named))
       }
       return found
     }
@@ -71,34 +106,33 @@ struct Recognizer: ~Copyable {
       guard tables.head(Int(number)).use == .ifNamed, case let words = head(Int(number)).namedBy,
         !words.isEmpty, let found = fitted(Int(number), line, &source), !line.isRelayed(message: found.text),
         case let beginning = found.text.string(limit: 80),
-        source.namedHead == number
+        source.heads.namedHead == number
           || hasEvent(found) && words.contains(where: { beginning.utf8.span.holds(Array($0.utf8)) })
       else { continue }
-      source.namedHead = number
+      source.heads.namedHead = number
       return found
     }
     return nil
   }
 
   /// False only if no message of a group fits a line that the framing does not name.
-  mutating func mayHaveMessage(of group: Int, hasInnerLiteral: Bool, _ line: LineText, _ source: inout SourceState)
+  private mutating func mayHaveMessage(of group: Int, hasInnerLiteral: Bool, _ line: LineText, _ times: inout TimeCache)
     -> Bool
   {
-    guard group < catalogue.components.count else {
+    guard group < dispatcher.roles.count else {
       return dispatcher.hasMessage(of: group, claiming: line, hasInnerLiteral: hasInnerLiteral)
         || timedProxyMessage(line) != nil
     }
     guard !line.bytes[0].isBlank else { return true }
     let candidates: TableList<Int32> = tables[tables.lists.candidates, Int(line.bytes[0])]
-    return headMatcher.nextHead(
-      among: candidates,
-      from: 0,
-      of: Int32(group),
-      in: line.bytes.span,
-      tables,
-      &source.times
-    )
-      != nil
+    var position: Int = -1
+    while let number = nextHead(among: candidates, after: &position, of: group, line, &times) {
+      guard let found = fit(number, line, &times) else { continue }
+      // A message without a pattern stands for a level, which has its own literal.
+      let hasWords: Bool = ([found] + extras).contains { $0.isClaimed && dispatcher.rule(of: $0.slot).hasPattern }
+      if found.isOpen || hasWords { return true }
+    }
+    return false
   }
 
   /// A line whose message is known without a head.
@@ -155,12 +189,28 @@ struct Recognizer: ~Copyable {
     isComplete: Bool = false,
     yields: Bool = false
   ) -> Recognition? {
+    guard let found = fit(number, line, &source.times, slot: slot, isComplete: isComplete, yields: yields) else {
+      return nil
+    }
+    if tables.head(number).use == .always { source.heads.remember(head: Int32(number)) }
+    return found
+  }
+
+  /// The same without a memory of the head.
+  private mutating func fit(
+    _ number: Int,
+    _ line: LineText,
+    _ times: inout TimeCache,
+    slot: Int32? = nil,
+    isComplete: Bool = false,
+    yields: Bool = false
+  ) -> Recognition? {
     let head = tables.head(number)
     var result = Recognition(text: line.part(0..<0), head: number, component: Int(head.component))
     if head.isRecord {
-      guard takeRecord(line, &source.times, into: &result, isComplete: isComplete) else { return nil }
+      guard takeRecord(line, &times, into: &result, isComplete: isComplete) else { return nil }
     } else {
-      guard match(head, line, &source.times), case let fit = headMatcher.fit else { return nil }
+      guard match(head, line, &times), case let fit = headMatcher.fit else { return nil }
       if yields, fit.isWeak {
         if weak < 0 { weak = number }
         return nil
@@ -170,17 +220,16 @@ struct Recognizer: ~Copyable {
       result.processID = fit.processID < 0 ? nil : fit.processID
       result.slot = slot ?? self.slot(of: result)
     }
-    if head.use == .always { source.remember(head: Int32(number)) }
     return result
   }
 
   /// Tries the heads of the named component, or of all others; recent ones first.
   private mutating func search(own: Bool, _ line: LineText, _ source: inout SourceState, _ named: Int) -> Recognition? {
     let latest = source.heads
-    for turn in latest.indices where latest[turn] >= 0 {
+    for turn in HeadMemory.turns where latest[turn] >= 0 {
       let head = Int(latest[turn])
       let component = tables.head(head).component
-      let isRelayed = own && source.relays(component, named: Int32(named))
+      let isRelayed = own && latest.relays(component, named: Int32(named))
       guard (component == named) == own || isRelayed, let found = recent(head, line, &source) else { continue }
       if !isRelayed || line.isRelayed(message: found.text) { return found }
     }
@@ -189,7 +238,7 @@ struct Recognizer: ~Copyable {
     var position: Int = -1
     while let number = nextHead(among: candidates, after: &position, of: own ? named : -1, line, &source.times) {
       let head = tables.head(number)
-      guard (head.component == named) == own, !any(latest .== Int32(number)),
+      guard (head.component == named) == own, !latest.isRecent(Int32(number)),
         head.use == .always || own && head.use == .ifNamed
       else { continue }
       if let found = fitted(number, line, &source, yields: true) { return found }
@@ -254,6 +303,7 @@ struct Recognizer: ~Copyable {
   ) -> Bool {
     let head = tables.head(result.head)
     guard let record = recordMatcher.match(head, in: line.bytes.span, tables, &times) else { return false }
+    recordsMatched &+= 1
     (result.stamp, result.level, result.isOpen) = (Stamp(record.time), record.level, record.isOpen && !isComplete)
     guard !result.isOpen, let message = record.message else { return result.isOpen }
     result.processID = record.processID
@@ -282,13 +332,12 @@ struct Recognizer: ~Copyable {
 
   // MARK: - Events
 
-  func hasEvent(_ found: Recognition) -> Bool { found.isClaimed && tables.message(found.slot).routine != .noise }
+  // A call of a method that is not inlined would copy the whole recognizer.
+  @inline(__always) func hasEvent(_ found: Recognition) -> Bool { dispatcher.hasEvent(found) }
 
-  func role(of component: Int) -> ComponentRole { catalogue.components[component].component.role }
+  @inline(__always) func role(of component: Int) -> ComponentRole { dispatcher.roles[component] }
 
-  func level(of found: Recognition) -> Level? {
-    found.level < 0 ? nil : catalogue.components[found.component].levels[Int(found.level)].level
-  }
+  @inline(__always) func level(of found: Recognition) -> Level? { dispatcher.level(of: found) }
 
   mutating func event(
     _ found: Recognition,

@@ -12,6 +12,8 @@ public struct RoutineFolding: Hashable, Sendable {
   var readings: Int? = 1024
   /// From so many events on, a message counts as routine.
   var limit = 10_000
+  /// The same for a line that a source repeats without working in between.
+  var rounds: Int = 500
   /// The lines around these are kept, as they show the cluster's state at both ends of a chosen period.
   public var since: Instant?
   public var until: Instant?
@@ -20,7 +22,9 @@ public struct RoutineFolding: Hashable, Sendable {
   public static let inOrder = RoutineFolding()
   /// For several logs, or one that is filtered by time.
   public static let outOfOrder = RoutineFolding(allowance: 10_000, readings: nil)
-  public static let none = RoutineFolding(allowance: .max, readings: nil, limit: .max)
+  /// For a log that is being written, whose buffers are flushed whenever it pauses.
+  public static let live = RoutineFolding(readings: nil)
+  public static let none = RoutineFolding(allowance: .max, readings: nil, limit: .max, rounds: .max)
 
   /// For one of several logs that are read apart.
   public func shared(by logs: Int) -> RoutineFolding {

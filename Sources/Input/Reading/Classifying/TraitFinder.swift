@@ -12,41 +12,40 @@ public struct TraitFinder: ~Copyable {
   /// Whether each pattern has a capture; known after its first match.
   private var hasValue: [Bool?]
   /// The group of each definition's literals.
-  private var groups: [Groups] = []
-  /// For each trait, the groups of `placesOfTraits`.
-  private var groupsOfTraits = [Groups](repeating: 0, count: Trait.allCases.count)
+  private let groups: [Groups]
+  /// By the number of a group, the traits of a client's whole line that have it.
+  private var traitsOfGroups = [TraitSet](repeating: [], count: LiteralGroup.ofTraits.nonzeroBitCount)
   /// Made on first use, as most logs have no client.
   private var search: LiteralSearch?
+  /// Most patterns match where their literal stands, so they are tried there first.
+  private var latestHits = LiteralSearch.Hits()
+  private let makeSearch: () -> LiteralSearch
+  private var bounds = PatternBounds(isAnchored: false)
 
   typealias Groups = LiteralSearch.Groups
 
-  /// The group of the definitions without literals, which every text is taken to have.
-  static let unconditional: Groups = 1
-  /// No definition has this group or a higher one.
-  static var firstSpareGroup: Groups { 1 << 64 }
   /// Errors name their reason early, and a hostile line must not cost more than this many bytes for each trait.
   private static let reach = 1024
+  /// They are only asked for their values in the few lines with an error, so a proof would be wasted.
+  private static let traitsOfErrors = TraitSet([.namesHost, .namesPort])
 
-  public init(_ definitions: [TraitDefinition]) {
-    self.definitions = definitions
+  /// Its search also finds the short literals of the catalogue's messages and rules.
+  public init(_ catalogue: ParserCatalogue) {
+    let tables: ParserTables = catalogue.tables
+    self.init(catalogue.traits) { LiteralSearch(KeyTable(tables.lists.shortLiterals, in: tables)) }
+  }
+
+  public init(_ definitions: [TraitDefinition]) { self.init(definitions) { LiteralSearch(definitions.literals) } }
+
+  private init(_ definitions: [TraitDefinition], search: @escaping () -> LiteralSearch) {
+    (self.definitions, groups, makeSearch) = (definitions, definitions.groups, search)
     hasValue = Array(repeating: nil, count: definitions.count)
-    var next: Groups = Self.unconditional << 1
     for definition in definitions {
       let place = patterns.add(definition.pattern)
       for kind in definition.events { places[kind.number].append(place) }
-      let hasGroup: Bool = !definition.contains.isEmpty && next < Self.firstSpareGroup
-      groups.append(hasGroup ? next : Self.unconditional)
-      if hasGroup { next <<= 1 }
       guard definition.field == nil, definition.events.contains(.clientFailed) else { continue }
       placesOfTraits[definition.trait.number].append(place)
-      groupsOfTraits[definition.trait.number] |= groups[place]
-    }
-  }
-
-  /// The literals of all definitions, with their groups.
-  var literals: [LiteralSearch.Literal] {
-    zip(definitions, groups).flatMap { definition, group in
-      definition.contains.map { LiteralSearch.Literal($0.utf8, group: group, .wordsInAnyCase) }
+      traitsOfGroups[groups[place].trailingZeroBitCount].insert(definition.trait)
     }
   }
 
@@ -63,8 +62,8 @@ public struct TraitFinder: ~Copyable {
         if let text = fields[field], let value = value(of: place, in: text) { found[definitions[place].trait] = value }
         continue
       }
-      if groups[place] != Self.unconditional, inLine == nil { inLine = hits(in: line).groups }
-      guard groups[place] & (inLine ?? Self.unconditional) != 0, let range = range(of: place, in: line) else {
+      if groups[place] != LiteralGroup.unconditional, inLine == nil { inLine = hits(in: line).groups }
+      guard groups[place] & (inLine ?? LiteralGroup.unconditional) != 0, let range = range(of: place, in: line) else {
         continue
       }
       found[definitions[place].trait] = line.text(range)
@@ -75,7 +74,7 @@ public struct TraitFinder: ~Copyable {
   /// Nil if the text does not have the trait.
   mutating func value(of place: Int, in text: String) -> String? {
     let bytes = text.utf8.span
-    guard groups[place] == Self.unconditional || groups[place] & hits(in: bytes).groups != 0,
+    guard groups[place] == LiteralGroup.unconditional || groups[place] & hits(in: bytes).groups != 0,
       let range = range(of: place, in: bytes)
     else { return nil }
     return bytes.text(range)
@@ -83,21 +82,54 @@ public struct TraitFinder: ~Copyable {
 
   /// The groups of the definitions that may fit a text, and where their literals stand.
   mutating func hits(in text: Span<UInt8>) -> LiteralSearch.Hits {
-    if search == nil { search = LiteralSearch(literals) }
+    if search == nil { search = makeSearch() }
     var hits: LiteralSearch.Hits = search?.hits(in: text) ?? LiteralSearch.Hits()
-    hits.groups |= Self.unconditional
+    hits.groups |= LiteralGroup.unconditional
+    latestHits = hits
     return hits
   }
 
-  /// Whether a client's line with these groups may have a trait.
-  @inline(__always)
-  func mayFind(_ trait: Trait, among found: Groups) -> Bool { groupsOfTraits[trait.number] & found != 0 }
+  /// Those that a client's line with these groups may have.
+  func possibleTraits(among found: Groups) -> TraitSet {
+    var (traits, rest): (TraitSet, UInt64) = ([], UInt64(found & LiteralGroup.ofTraits))
+    while rest != 0 {
+      traits.formUnion(traitsOfGroups[rest.trailingZeroBitCount])
+      rest &= rest - 1
+    }
+    return traits
+  }
 
-  /// Whether a client's line with these literals has a trait; most patterns match where their literal stands.
-  mutating func has(_ trait: Trait, in line: Span<UInt8>, hits: LiteralSearch.Hits) -> Bool {
+  /// The traits of all lines of a client's shape, whose literals may be of these groups.
+  mutating func traits(of shape: Shape, among found: Groups) -> ShapeTraits {
+    var (known, possible): (ShapeTraits, Groups) = (ShapeTraits(), 0)
+    for place in placesOfTraits.joined() where groups[place] & found != 0 {
+      let (pattern, trait) = (definitions[place].pattern, definitions[place].trait)
+      if Self.traitsOfErrors.contains(trait) {
+        known.open.insert(trait)
+      } else if bounds.isFixed(
+        pattern,
+        number: place,
+        on: shape.symbols.span,
+        hasIdentifiers: !shape.identifiers.isEmpty
+      ) {
+        guard range(of: place, in: shape.line.span) != nil else { continue }
+        known.certain.insert(trait)
+      } else if known.hasRoom, let (position, values) = bounds.decidingDigit(of: pattern, number: place, in: shape) {
+        known.add(trait, whereDigitAt: position, isAmong: values)
+      } else {
+        known.open.insert(trait)
+      }
+      possible |= groups[place]
+    }
+    known.groups = UInt64(possible)
+    return known
+  }
+
+  /// Whether a client's line with these groups has a trait.
+  mutating func has(_ trait: Trait, in line: Span<UInt8>, among found: Groups) -> Bool {
     let searched: Span<UInt8> = trait.mayStandAnywhere ? line : line.extracting(first: Self.reach)
-    for place in placesOfTraits[trait.number] where groups[place] & hits.groups != 0 {
-      if patterns.occurs(place, in: searched, guess: hits.start(of: groups[place])) { return true }
+    for place in placesOfTraits[trait.number] where groups[place] & found != 0 {
+      if patterns.occurs(place, in: searched, guess: latestHits.start(of: groups[place])) { return true }
     }
     return false
   }

@@ -11,6 +11,7 @@ struct TraitSet: OptionSet, Sendable {
 
   init(_ traits: some Sequence<Trait>) { rawValue = traits.reduce(0) { $0 | TraitSet($1).rawValue } }
 
+  @inline(__always)
   func contains(_ trait: Trait) -> Bool { rawValue & TraitSet(trait).rawValue != 0 }
 
   mutating func insert(_ trait: Trait) { formUnion(TraitSet(trait)) }

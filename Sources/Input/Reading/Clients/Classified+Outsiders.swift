@@ -34,7 +34,7 @@ extension Classified {
       lines[events[index].source.index]?.append(events[index])
     }
 
-    var finder = TraitFinder(catalogue.traits)
+    var finder = TraitFinder(catalogue)
     let component = ClientWords(catalogue)?.component ?? 0
     var kept: [Event] = []
     for index in open {

@@ -102,7 +102,7 @@ struct ClientAttempts {
     failures.chunked { good?.place(of: $0) == good?.place(of: $1) }.flatMap { run -> [Event] in
       var counter = AttemptCounter()
       return run.filter {
-        $0.shows(.goodTotal) || $0.shows(.connectionError) || counter.begins(LineTemplate(of: $0), at: $0.time)
+        $0.shows(.goodTotal) || $0.shows(.connectionError) || counter.begins(LineTemplate(of: $0).words, at: $0.time)
       }
     }
   }

@@ -48,15 +48,16 @@ extension Recognizer {
   ///
   /// Heads prove nothing, as applications use the loggers of Patroni and etcd, and psql repeats a server's errors.
   mutating func showsKnownProgram(_ found: Recognition, _ line: LineText) -> Bool {
-    guard found.component >= 0, case let component = catalogue.components[found.component] else { return false }
+    guard found.component >= 0, found.isClaimed || role(of: found.component) == .server else { return false }
     let rule: Dispatcher.Rule? = found.isClaimed ? dispatcher.rule(of: found.slot) : nil
-    let event: EventKind? = rule?.message.event
-    switch component.component.role {
+    let event: EventKind? = rule?.kind
+    switch role(of: found.component) {
     case .server:
-      return found.processID != nil || found.level >= 0 && component.levels[Int(found.level)].word == "LOG"
-    case .agent, .dcs, .pooler: return found.head >= 0 && event != nil && rule?.message.pattern != nil
+      return found.processID != nil
+        || found.level >= 0 && catalogue.components[found.component].levels[Int(found.level)].word == "LOG"
+    case .agent, .dcs, .pooler: return found.head >= 0 && event != nil && rule?.hasPattern == true
     case .proxy: return found.isClaimed
-    case .operation: return component.component.name == "failscope" && found.isClaimed
+    case .operation: return rule?.component.name == "failscope"
     case .runtime: return false
     case .client:
       if let rule, event != nil, rule.message.rank < 0 { return true }

@@ -8,16 +8,15 @@ struct SeriesTable {
   /// A line without words of success whose template has been seen once.
   private struct Single {
     var key: UInt64 = 0
-    var line: OutsideLog.Line?
+    var line: OutsideLog.Attempt?
     var template: LineTemplate?
     var text: [UInt8] = []
   }
 
-  private var series: [UInt64: LineSeries] = [:]
+  /// Nil for one that was dropped.
+  private var series = HashedValues<LineSeries?>()
   /// The series that keep no pace, of which only the first lines were kept.
   private(set) var dropped: Set<UInt64> = []
-  /// Some of them by six of their bits, which is faster than hashing a key again.
-  private var recentlyDropped = InlineArray<64, UInt64?>(repeating: nil)
   private var singles: [Single] = []
   /// The series that are steady, or have been.
   private var paced: [LineSeries] = []
@@ -34,53 +33,49 @@ struct SeriesTable {
   var hasHeldLines: Bool { !holding.isEmpty }
   var hasSteadySeries: Bool { paced.contains(where: \.isSteady) }
 
-  func isAnyOverdue(at time: Int64) -> Bool { paced.contains { $0.isOverdue(at: time) } }
+  @inline(__always)
+  func isAnyOverdue(at time: Int64) -> Bool { !paced.isEmpty && paced.contains { $0.isOverdue(at: time) } }
 
   /// Whether a series has taken the place of one of successes.
   func isReplacement(_ own: LineSeries, at time: Int64) -> Bool { paced.contains { own.replaces($0, at: time) } }
+
+  /// Whether a line without words of success has no series, and can get none.
+  @inline(__always)
+  func isClosed(to key: UInt64) -> Bool {
+    series.index(of: key).map { series[$0] == nil } ?? (series.count >= Self.mostSeries)
+  }
 
   /// The series of a line; nil if it was dropped, or if the line is the first of its template, which is then remembered.
   mutating func find(
     _ key: UInt64,
     isWorded: Bool,
-    for line: OutsideLog.Line,
+    for line: OutsideLog.Attempt,
     _ text: LineText,
     _ template: LineTemplate
   )
     -> LineSeries?
   {
-    if !isWorded, isDropped(key) { return nil }
-    if let known = series[key] { return known }
-    if isWorded {
-      series[key] = LineSeries(isWorded: true)
-      return series[key]
-    }
-    guard series.count + dropped.count < Self.mostSeries else { return nil }
+    if let known = series.index(of: key) { return series[known] }
+    if isWorded { return series[series.add(LineSeries(isWorded: true), for: key)] }
+    guard series.count < Self.mostSeries else { return nil }
     if singles.isEmpty { singles = Array(repeating: Single(), count: Self.placesOfSingles) }
     let place = Int(key % UInt64(Self.placesOfSingles))
-    guard singles[place].key == key, var first = singles[place].line, let firstTemplate = singles[place].template else {
+    guard singles[place].key == key, let first = singles[place].line, let firstTemplate = singles[place].template else {
       (singles[place].key, singles[place].line, singles[place].template) = (key, line, template)
       singles[place].text.removeAll(keepingCapacity: true)
       singles[place].text += text.bytes.prefix(Self.longestLine)
       return nil
     }
     let own = LineSeries(isWorded: false)
-    series[key] = own
-    first.text = OwnedText(singles[place].text)
-    add(first, text, firstTemplate, to: own, isNeeded: false)
+    series.add(own, for: key)
+    let firstText: [UInt8] = singles[place].text
+    firstText.withLine { add(first, $0, firstTemplate, to: own, isNeeded: false) }
     return own
-  }
-
-  private mutating func isDropped(_ key: UInt64) -> Bool {
-    let place = Int(key >> 32) % recentlyDropped.count
-    guard recentlyDropped[place] == key || dropped.contains(key) else { return false }
-    recentlyDropped[place] = key
-    return true
   }
 
   /// `isNeeded` keeps a line that follows the one before too closely.
   mutating func add(
-    _ line: OutsideLog.Line,
+    _ line: OutsideLog.Attempt,
     _ text: LineText,
     _ template: LineTemplate,
     to own: LineSeries,
@@ -100,15 +95,14 @@ struct SeriesTable {
     }
     var line = line
     line.reading.skipped = UInt16(clamping: exchange(&own.skipped, with: 0))
-    line.text = line.text ?? OwnedText(text.bytes.prefix(Self.longestLine))
     if own.held.isEmpty { holding.append(own) }
-    own.held.append(line)
+    own.held.append(OutsideLog.Line(line, OwnedText(text.bytes.prefix(Self.longestLine))))
     let room: Int = own.isWorded || own.isPaced ? OutsideLog.mostHeld : LineSeries.trial
     if own.held.count > room { own.held.removeFirst() }
   }
 
   mutating func drop(_ key: UInt64) {
-    guard let own = series.removeValue(forKey: key) else { return }
+    guard let known = series.index(of: key), let own = series[known].take() else { return }
     dropped.insert(key)
     paced.removeAll { $0 === own }
     holding.removeAll { $0 === own }

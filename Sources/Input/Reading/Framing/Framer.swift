@@ -18,6 +18,9 @@ struct Framer: Sendable {
 
   private static let mostEqualRows = 12
 
+  /// Whether it would read a line as a new framer does.
+  var isBlank: Bool { current == .plain && width == 0 && names.isEmpty && !hasLineFeeds }
+
   mutating func dropUnprovenNames() { names = names.filter { $0.value > 1 } }
 
   /// Limited, so that hostile input cannot fill the memory.

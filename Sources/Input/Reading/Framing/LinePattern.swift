@@ -149,7 +149,9 @@ extension FramedLine {
     case "F":
       name = cursor.name(with: UInt8(ascii: "/"), bytes)
       // grep puts a dash after the name in the lines around a match.
-      let ending = name.dropFirst().last { bytes.range($0..<cursor.at, beginsWith: ".log", ".csv", ".txt") }
+      let ending = name.dropFirst().last {
+        bytes[$0] == UInt8(ascii: ".") && bytes.range($0..<cursor.at, beginsWith: ".log", ".csv", ".txt")
+      }
       (name, nameKind, cursor.at) = (first..<(ending ?? first) + 4, .path, (ending ?? first) + 4)
       return ending != nil && !bytes.looksLike("-00000000", at: cursor.at, end: cursor.end)
     case "X":

@@ -10,7 +10,8 @@ enum NodeHeading {
     let text = bytes.text(line)
     // Markdown's fences, journalctl's marks and the heads of Python's tracebacks look like headings, but end nothing.
     guard !["```", "~~~", "-- ", "Process ", "Exception in thread "].contains(where: text.hasPrefix) else { return nil }
-    return file(text) ?? answer(text) ?? prompt(text).flatMap(command) ?? decorated(text)
+    let namesFile: Bool = bytes.extracting(line).holds(Array(".log".utf8))
+    return (namesFile ? file(text) : nil) ?? answer(text) ?? prompt(text).flatMap(command) ?? decorated(text)
   }
 
   /// Whether a line is a prompt whose command keeps only the lines that match a pattern.
@@ -36,6 +37,8 @@ enum NodeHeading {
     if first == .tab || LineShape.beginsWithDate(bytes, line) { return false }
     // HAProxy's own lines begin with syslog's priority, which looks like a tag.
     if first == UInt8(ascii: "<"), bytes[line.lowerBound + 1].isDigit { return false }
+    // Behind a blank, marks at the end underline a traceback's frame.
+    if first == .blank, last.isOne(of: "#=_<~-") { return false }
     if last == .colon || first.isOne(of: "$#*=_<>~-") || last.isOne(of: "#*=_<>~-") { return true }
     if bytes.equal(line.suffix(4), ".log") || bytes.equal(line.suffix(6), " hits)") { return true }
     // `user@host` at the beginning, as a prompt has it.
@@ -77,7 +80,7 @@ enum NodeHeading {
     // Removes tags, as in `<summary>pg1</summary>`.
     let pieces = text.split(separator: "<", omittingEmptySubsequences: false)
     let bare = pieces[0] + pieces.dropFirst().map { $0.drop { $0 != ">" }.dropFirst() }.joined()
-    let isMark = { (character: Character) in "#*_=-`~•<> \t".contains(character) }
+    let isMark = { (character: Character) in character.asciiValue?.isOne(of: "#*_=-`~<> \t") ?? (character == "•") }
     let core = bare.drop(while: isMark)
     var body = core
     while let last = body.last, isMark(last) || last == ":" { body.removeLast() }
@@ -89,7 +92,9 @@ enum NodeHeading {
     if !number.isEmpty, [". ", ") "].contains(where: body.dropFirst(number.count).hasPrefix) {
       body = body.dropFirst(number.count + 2)
     }
-    let words = body.split { " \t()[]'\"`,:*/’".contains($0) }.map { $0 == "s" ? "of" : String($0) }
+    let words = body.split { $0.asciiValue?.isOne(of: " \t()[]'\"`,:*/") ?? ($0 == "’") }.map {
+      $0 == "s" ? "of" : String($0)
+    }
     return 1...9 ~= words.count ? heading(words) : nil
   }
 
@@ -138,15 +143,18 @@ enum NodeHeading {
 
   /// `pg1 | CHANGED | rc=0 >>`, which Ansible prints before what a host answered.
   private static func answer(_ text: String) -> SourceName? {
+    guard text.hasSuffix(">>") else { return nil }
     let words = text.split(separator: "|").map { String($0.split(separator: " ").first ?? "") }
-    guard text.hasSuffix(">>"), words.count == 3, words[2].hasPrefix("rc="), isHost(words[0]) else { return nil }
+    guard words.count == 3, words[2].hasPrefix("rc="), isHost(words[0]) else { return nil }
     return SourceName(name: words[0])
   }
 
   /// `postgres@pg1:~$ tail …`, `[root@pg1 ~]# journalctl …`, `$ docker logs pg1`, `# kubectl logs pg-0 -c postgres`.
   private static func prompt(_ text: String) -> (typed: Substring, host: String?)? {
     if text.hasPrefix("$ ") || text.hasPrefix("# ") { return (text.dropFirst(2), nil) }
-    guard let at = text.firstIndex(of: "@"), !text[..<at].contains(" ") else { return nil }
+    guard text.utf8.contains(UInt8(ascii: "@")), let at = text.firstIndex(of: "@"), !text[..<at].contains(" ") else {
+      return nil
+    }
     let tail = text[at...].dropFirst()
     let host = tail.prefix { $0.isLetter || $0.isNumber || "-._".contains($0) }
     // The command follows `:~$ `, ` ~]# ` or `% `.

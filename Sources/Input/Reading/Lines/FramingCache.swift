@@ -4,7 +4,7 @@ import Model
 struct FramingCache: Sendable {
   private var framings = KnownFramings()
   private var writers: [(framing: Framing, origin: LineOrigin)] = []
-  private var known: Set<[KnownFramings.Row]> = []
+  private var known: Set<[ShapeRow]> = []
   /// The widest of Compose's prefixes so far.
   private let composeWidth: Int
   /// Lines that found the cache full; emptying it at once would make each line of many writers a miss.
@@ -35,10 +35,10 @@ struct FramingCache: Sendable {
       self = FramingCache(composeWidth: max(width, composeWidth))
     }
     guard framings.count < KnownFramings.most else { return refused += 1 }
-    var pattern: [KnownFramings.Row] = []
+    var pattern: [ShapeRow] = []
     for part in [prefix, suffix] {
       for row in stride(from: part.lowerBound, to: part.upperBound, by: 16) {
-        var bytesOfRow = KnownFramings.Row()
+        var bytesOfRow = ShapeRow()
         for place in row..<min(row + 16, part.upperBound) {
           let isFixed =
             found.time ~= place && !clock.contains(place) || found.name ~= place || found.identifier ~= place

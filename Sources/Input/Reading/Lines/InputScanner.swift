@@ -16,8 +16,8 @@ public struct InputScanner: Sendable {
   private var hasPackedPart = false
 
   /// `unwraps` is false where the caller reads files with a `Wrapping` completely.
-  public init(input: InputIdentity, unwraps: Bool = true) {
-    router = LineRouter(input: input)
+  public init(input: InputIdentity, unwraps: Bool = true, shapes: ShapeTable.Limits = .usual) {
+    router = LineRouter(input: input, shapes: shapes)
     self.unwraps = unwraps
   }
 

@@ -5,6 +5,7 @@ struct LineRouter: Sendable {
   private let input: InputIdentity
   private var framer = Framer()
   private var cache = FramingCache()
+  private var bare: BareLines
   private var marks = PasteMarks()
   private var joiner = LineJoiner()
   /// Set only for live input, which cannot be read completely first.
@@ -25,7 +26,7 @@ struct LineRouter: Sendable {
   var number = 0
   var writer = RecordWriter()
 
-  init(input: InputIdentity) { self.input = input }
+  init(input: InputIdentity, shapes: ShapeTable.Limits) { (self.input, bare) = (input, BareLines(shapes)) }
 
   /// Detects from the first lines what one alone cannot show: names in prefixes, indentation, wrapping.
   mutating func detectFormat(_ block: LineBlock, unwraps: Bool) {
@@ -77,9 +78,37 @@ struct LineRouter: Sendable {
     let framed = cache.find(bytes, lines, number: number, &writer)
     if framed > 0 { (framer.current, last) = (cache.latest.framing, cache.latest.origin) }
     let opening: StaticString? = isTable && number > 1 ? "" : isJSONLog ? Self.jsonOpening : nil
-    guard framed == 0, framer.current == .plain, opening != nil || PlainLines.isPlain(bytes.span.extracting(line.range))
-    else { return framed }
-    return takePlain(bytes, lines, opening: opening, &table)
+    guard framed == 0, framer.current == .plain else { return framed }
+    let isPlain: Bool = opening != nil || PlainLines.isPlain(bytes.span.extracting(line.range))
+    return isPlain ? takePlain(bytes, lines, opening: opening, &table) : takeBare(bytes, lines)
+  }
+
+  private mutating func takeBare(_ bytes: [UInt8], _ lines: ArraySlice<LineRange>) -> Int {
+    guard framer.isBlank, let origin = section ?? own else { return 0 }
+    let first = LineRecord(start: 0, length: 0, source: origin.source, number: number + 1, program: origin.program)
+    return Self.write(lines, of: bytes, like: first, &bare, to: &writer)
+  }
+
+  private static func write(
+    _ lines: ArraySlice<LineRange>,
+    of bytes: [UInt8],
+    like first: LineRecord,
+    _ bare: inout BareLines,
+    to writer: inout RecordWriter
+  ) -> Int {
+    writer.append(upTo: lines.count) { bare.write(lines.span, of: bytes.span, like: first, to: &$0, test: isBare) }
+  }
+
+  /// Whether a router that has seen no framing would write the line as it is, and learn nothing from it.
+  private static func isBare(_ line: Span<UInt8>) -> Bool {
+    var (framer, joiner, joined) = (Framer(), LineJoiner(), [LineJoiner.Joined]())
+    let whole: Range<Int> = 0..<line.count
+    guard framer.recognise(line, whole) == nil, framer.isBlank,
+      !joiner.take(line, WholeLine(text: whole, number: 1), isFramed: { false }, &joined)
+    else { return false }
+    return PasteMarks().content(line, whole) == whole && LineShape.unindented(line, whole) == whole
+      && !PastedBlocks.isEnd(line, whole) && !NodeHeading.isSearch(line, whole) && NodeHeading.read(line, whole) == nil
+      && !LineShape.beginsWithDate(line, whole)
   }
 
   /// Lines that begin with `opening` count as plain, whatever follows.

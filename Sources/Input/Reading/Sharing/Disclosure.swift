@@ -249,7 +249,8 @@ package struct Disclosure: ~Copyable {
     let hits: LiteralSearch.Hits = recognizer.traitFinder.hits(in: line.span)
     let signs: [Trait] = [.saysFailure, .connectionError, .serverUnavailable, .loginRefused, .statementError]
     let isFailure: Bool =
-      kind?.isClientFailure == true || signs.contains { recognizer.traitFinder.has($0, in: line.span, hits: hits) }
+      kind?.isClientFailure == true
+      || signs.contains { recognizer.traitFinder.has($0, in: line.span, among: hits.groups) }
       || words?.message(in: text, recognizer.dispatcher) != nil
     for trait in isFailure ? Self.valueTraits : [.goodTotal] {
       guard let range = recognizer.traitFinder.range(of: trait, in: line.span, among: hits.groups) else { continue }

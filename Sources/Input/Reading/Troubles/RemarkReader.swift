@@ -36,14 +36,14 @@ struct RemarkReader {
   var continued: Int? { continuation == nil ? nil : record?.line }
 
   /// Whether the earlier lines give a line no meaning; of a traceback, only the exception behind the frames counts.
-  func ignores(_ line: LineText) -> Bool { record == nil && (!isInTraceback || line.bytes[0].isBlank) }
+  func ignores(isIndented: Bool) -> Bool { record == nil && (!isInTraceback || isIndented) }
 
   /// Places a line after the earlier ones; `named` is the component that the framing names, or -1.
   mutating func begin(
     _ found: Recognition,
     _ line: LineContext,
     named: Int,
-    _ recognizer: borrowing Recognizer
+    _ matcher: RuleMatcher
   ) {
     if let stamp = found.stamp ?? Stamp(line.reading.outer) { time = stamp.milliseconds }
     (continuation, isException) = (nil, false)
@@ -56,13 +56,13 @@ struct RemarkReader {
       if found.stamp == nil, found.processID == nil, !found.isClaimed, !line.text.isRelayed(message: found.text) {
         scope |= named >= 0 ? SignScope.program(Int32(named)) : shown == 0 ? SignScope.programs : shown
       }
-      if shown & scope != scope || name >= 0, recognizer.role(of: found.component).isOfCluster {
+      if shown & scope != scope || name >= 0, matcher.dispatcher.roles[found.component].isOfCluster {
         shown |= SignScope.program(Int32(found.component))
         names.insert(name)
       }
       if record?.component == found.component, found.level >= 0 {
         continuation =
-          Self.continuations[recognizer.catalogue.components[found.component].levels[Int(found.level)].word]
+          Self.continuations[matcher.dispatcher.catalogue.components[found.component].levels[Int(found.level)].word]
       }
       if continuation == nil { record = nil }
       return
@@ -70,11 +70,11 @@ struct RemarkReader {
     let writers =
       named >= 0
       ? SignScope.program(Int32(named)) : shown == 0 ? SignScope.programs : name < 0 || names.contains(name) ? shown : 0
-    let node = recognizer.matcher.nodeScope
+    let node = matcher.nodeScope
     scope = writers & node == 0 ? writers : writers | node
     guard scope != 0, !line.text.bytes[0].isBlank else { return }
     isException =
-      exchange(&isInTraceback, with: line.text.bytes.starts(with: "Traceback (most recent".utf8)) && scope & node != 0
+      exchange(&isInTraceback, with: line.text.bytes.span.has("Traceback (most recent", at: 0)) && scope & node != 0
     if record?.isWarning == true,
       isException || Self.namesException(line.text)
         || record?.details != 0 && !found.isClaimed && Self.isField(line.text)
@@ -98,9 +98,11 @@ struct RemarkReader {
   }
 
   /// Waits for the further lines of a record that became an event, or that was only counted.
-  mutating func follow(_ found: Recognition, _ event: Event?, _ recognizer: borrowing Recognizer) {
-    guard found.head >= 0, continuation == nil, case let role = recognizer.role(of: found.component) else { return }
-    let isWarning = recognizer.level(of: found) ?? .info >= .warning
+  mutating func follow(_ found: Recognition, _ event: Event?, _ matcher: RuleMatcher) {
+    guard found.head >= 0, continuation == nil, case let role = matcher.dispatcher.roles[found.component] else {
+      return
+    }
+    let isWarning = matcher.dispatcher.level(of: found) ?? .info >= .warning
     guard role == .agent ? isWarning : role == .server && event.map({ isWarning || $0.concernsRules }) == true else {
       return
     }
@@ -108,56 +110,65 @@ struct RemarkReader {
   }
 
   /// Reads a line without an event; `isKnown` says whether a rule names it.
-  mutating func remark(_ found: Recognition, _ line: LineContext, isError: Bool, _ recognizer: borrowing Recognizer)
+  mutating func remark(_ found: Recognition, _ line: LineContext, isError: Bool, _ matcher: RuleMatcher)
     -> (event: Event?, isKnown: Bool)
   {
-    guard let matches = matches(found, line.text, isError: isError, recognizer) else { return (nil, false) }
-    let rule = matches.whole.first { !$0.rule.isReason && !($0.isQuoted && $0.rule.rank == .harmless) }
-    let kind = matches.reduce(rule == nil && !found.isClaimed ? found.text.bytes.wording : UInt64(found.slot)) {
+    guard let matches = matches(found, line.text, isError: isError, matcher) else { return (nil, false) }
+    let rule =
+      matches.isEmpty ? nil : matches.whole.first { !$0.rule.isReason && !($0.isQuoted && $0.rule.rank == .harmless) }
+    let kind = matches.reduce(
+      rule == nil && !found.isClaimed ? found.facts.wording(of: found.text, in: line.text) : UInt64(found.slot)
+    ) {
       $0 &* 31 &+ UInt64($1.number)
     }
     let event = thinner.take(kind, isKnown: rule != nil && matches.count <= 2, at: time).map { folded in
-      self.event(found, line, matches, rule: rule?.rule ?? matches.first?.rule, isError: isError, recognizer).telling(
+      self.event(found, line, matches, rule: rule?.rule ?? matches.first?.rule, isError: isError, matcher).telling(
         of: folded.count > 0 ? folded : nil
       )
     }
     if continuation != nil { record?.details += 1 }
-    follow(found, event, recognizer)
+    follow(found, event, matcher)
     return (event, rule != nil)
   }
 
   /// Nil if the line tells of no trouble.
-  private func matches(_ found: Recognition, _ line: LineText, isError: Bool, _ recognizer: borrowing Recognizer)
+  private func matches(_ found: Recognition, _ line: LineText, isError: Bool, _ matcher: RuleMatcher)
     -> [RuleMatch]?
   {
-    let matcher = recognizer.matcher
     // Only a rule without a program has this bit.
     let users = matcher.usersMatches(of: found, line, programs: scope | SignScope.program(.max))
     let otherwise = users.isEmpty ? nil : users
-    guard scope != 0, !recognizer.hasEvent(found) else { return users.contains { $0.part != .end } ? users : nil }
+    guard scope != 0, !matcher.dispatcher.hasEvent(found) else {
+      return users.contains { $0.part != .end } ? users : nil
+    }
     if let continuation, let record {
       guard record.line != nil, record.details < Self.mostDetails else { return otherwise }
       return continuation == .statement ? users : matcher.matches(of: found, line, programs: scope)
     }
     var isNoticed = isError || isException
     if found.head >= 0 {
-      let attention = recognizer.tables.attention(to: found.slot, of: Int32(found.component), level: found.level)
-      guard recognizer.level(of: found) != .debug || !recognizer.role(of: found.component).isOfCluster,
+      let attention = matcher.dispatcher.tables.attention(
+        to: found.slot,
+        of: Int32(found.component),
+        level: found.level
+      )
+      guard matcher.dispatcher.level(of: found) != .debug || !matcher.dispatcher.roles[found.component].isOfCluster,
         attention.isNoticed || matcher.hasSign(found, line, attention.scope)
       else { return otherwise }
       isNoticed =
-        attention.isNoticed && (isError || found.isClaimed || recognizer.role(of: found.component).isOfCluster)
+        attention.isNoticed && (isError || found.isClaimed || matcher.dispatcher.roles[found.component].isOfCluster)
     } else if line.bytes[0].isBlank {
       return otherwise
     }
     let all = matcher.matches(of: found, line, programs: scope)
-    let isOwnRecord = found.head >= 0 && recognizer.role(of: found.component).isOfCluster
+    guard !isNoticed, !all.isEmpty else { return isNoticed ? all : nil }
+    let isOwnRecord = found.head >= 0 && matcher.dispatcher.roles[found.component].isOfCluster
     let isTelling =
       all.contains { $0.rule.isSequence || $0.part == .end }
       || all.whole.contains {
         $0.rule.isReason ? isOwnRecord && $0.rule.rank == .cause : $0.rule.rank != .harmless || !$0.rule.says.isEmpty
       }
-    return isNoticed || isTelling ? all : nil
+    return isTelling ? all : nil
   }
 
   private func event(
@@ -166,9 +177,9 @@ struct RemarkReader {
     _ matches: [RuleMatch],
     rule: TroubleRule?,
     isError: Bool,
-    _ recognizer: borrowing Recognizer
+    _ matcher: RuleMatcher
   ) -> Event {
-    let components = recognizer.catalogue.components
+    let components = matcher.dispatcher.catalogue.components
     let writer =
       found.component >= 0
       ? found.component
@@ -185,8 +196,8 @@ struct RemarkReader {
       stamp: found.stamp,
       outer: Stamp(line.reading.outer),
       component: component,
-      message: found.isClaimed ? recognizer.dispatcher.rule(of: found.slot).id : "",
-      level: recognizer.level(of: found) ?? (isError || isException ? .error : nil),
+      message: found.isClaimed ? matcher.dispatcher.rule(of: found.slot).id : "",
+      level: matcher.dispatcher.level(of: found) ?? (isError || isException ? .error : nil),
       processID: found.processID,
       fields: isHidden ? Fields() : Fields([.error: found.text.string(limit: 400)]),
       text: isHidden ? "" : line.text.string(limit: 2048),

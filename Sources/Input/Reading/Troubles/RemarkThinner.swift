@@ -19,7 +19,7 @@ struct RemarkThinner {
     }
   }
 
-  private var series: [UInt64: Series] = [:]
+  private var series: HashedValues<Series> = HashedValues()
   private static let first = 64
   private static let mostSeries = 256
   /// Often enough to show that the trouble goes on.
@@ -29,7 +29,8 @@ struct RemarkThinner {
   ///
   /// Only kinds that are `isKnown` are bounded in number.
   mutating func take(_ kind: UInt64, isKnown: Bool, at time: Int64) -> FoldedRun? {
-    let key = isKnown || series.count < Self.mostSeries || series[kind] != nil ? kind : 0
-    return series[key, default: Series()].take(at: time)
+    if let known = series.index(of: kind) { return series[known].take(at: time) }
+    let key: UInt64 = isKnown || series.count < Self.mostSeries ? kind : 0
+    return series[series.index(of: key) ?? series.add(Series(), for: key)].take(at: time)
   }
 }

@@ -4,12 +4,10 @@ import Model
 final class RuleMatcher {
   private let catalogue: ParserCatalogue
   private let tables: ParserTables
-  private let dispatcher: Dispatcher
+  let dispatcher: Dispatcher
   /// Decoded on first use.
   private var ofSigns: [Int32: RuleMatch] = [:]
   private var ofMessages: [Int: [RuleMatch]] = [:]
-  /// The last line of each message, which a loop repeats word for word.
-  private var latest: [Int32: (head: Int, level: Int32, text: [UInt8], matches: [RuleMatch])] = [:]
   private let server: Int?
   let hasUsersSigns: Bool
   /// The programs whose output gets into each other's logs without a head.
@@ -18,7 +16,7 @@ final class RuleMatcher {
   init(_ catalogue: ParserCatalogue, _ dispatcher: Dispatcher) {
     (self.catalogue, tables) = (catalogue, catalogue.tables)
     self.dispatcher = dispatcher
-    let roles = catalogue.components.map(\.component.role)
+    let roles: [ComponentRole] = dispatcher.roles
     server = roles.firstIndex(of: .server)
     hasUsersSigns = catalogue.tables.lists.hasUsersSigns
     nodeScope = roles.indices.reduce(0) {
@@ -34,49 +32,31 @@ final class RuleMatcher {
     kind: EventKind? = nil,
     fields: Fields = Fields()
   ) -> [RuleMatch] {
-    // In an object, and for a user's rules, more than the message counts.
-    guard kind != nil, !hasUsersSigns, record.head < 0 || tables.head(record.head).steps.count > 0,
-      record.text.count <= TableSign.reach
-    else {
-      return search(record, line, programs, kind, fields)
-    }
-    if let last = latest[record.slot], last.level == record.level, last.head == record.head,
-      last.text.count == record.text.count,
-      record.text.bytes.span.has(last.text.span, at: 0)
-    {
-      return last.matches
-    }
-    let matches = search(record, line, programs, kind, fields)
-    latest[record.slot] = (record.head, record.level, Array(record.text.bytes), matches)
-    return matches
+    let named = record.isClaimed ? matches(ofMessage: record.slot, kind: kind, fields: fields) : []
+    let role = record.head < 0 ? nil : dispatcher.roles[record.component]
+    let own: [RuleMatch] =
+      record.facts.mayHaveSigns ? signs(of: record, line, programs, isOfServer: role == .server) : []
+    let isOfServer: Bool = role == .server || record.isClaimed && tables.message(record.slot).component == server ?? -1
+    let quoted: [RuleMatch] = record.facts.mayQuoteError && !isOfServer ? quoted(in: record.text) : []
+    return own.isEmpty && quoted.isEmpty ? named : named + own + quoted
   }
 
-  private func search(_ record: Recognition, _ line: LineText, _ programs: UInt64, _ kind: EventKind?, _ fields: Fields)
-    -> [RuleMatch]
-  {
-    let named = record.isClaimed ? matches(ofMessage: record.slot, kind: kind, fields: fields) : []
-    let role = record.head < 0 ? nil : catalogue.components[record.component].component.role
+  private func signs(of record: Recognition, _ line: LineText, _ programs: UInt64, isOfServer: Bool) -> [RuleMatch] {
     // The other cells of a server's record hold a client's statement.
-    let isCell = role == .server && tables.head(record.head).isRecord
+    let isCell = isOfServer && tables.head(record.head).isRecord
     let level = isCell && record.level >= 0 ? catalogue.components[record.component].levels[Int(record.level)].word : ""
     let plain = isCell ? OwnedText(Array("\(level):  ".utf8) + record.text.bytes.prefix(TableSign.reach)) : nil
     defer { withExtendedLifetime(plain) {} }
-    let scope: UInt64 = programs | SignScope.reasons | SignScope.graveReasons
-    let own: [RuleMatch] = record.mayHaveSigns ? signs(in: plain?.text ?? line, message: record.text, scope) : []
-    let further =
-      own
-      + (role == .server || record.isClaimed && tables.message(record.slot).component == server ?? -1
-        ? [] : quoted(in: record.text))
-    return further.isEmpty ? named : named + further
+    return signs(in: plain?.text ?? line, message: record.text, programs | SignScope.reasons | SignScope.graveReasons)
   }
 
   func usersMatches(of record: Recognition, _ line: LineText, programs: UInt64) -> [RuleMatch] {
-    guard hasUsersSigns, record.mayHaveSigns else { return [] }
+    guard hasUsersSigns, record.facts.mayHaveSigns else { return [] }
     return signs(in: line, message: record.text, programs).filter(\.rule.isUsers)
   }
 
   func hasSign(_ record: Recognition, _ line: LineText, _ scope: UInt64) -> Bool {
-    guard record.mayHaveSigns else { return false }
+    guard record.facts.mayHaveSigns else { return false }
     let text = tables.head(record.head).isRecord ? record.text : line
     return tables.hasSign(inMessageAt: text.offset(of: record.text), of: text.bytes.span, scope: scope)
   }

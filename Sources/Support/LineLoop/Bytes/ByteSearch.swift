@@ -99,6 +99,14 @@ extension SIMD16<UInt8> {
       )
     }
 
+    /// Adds the bytes to a hash in eight lanes, for which all hexadecimal digits, and a few marks, are the same byte.
+    @inline(__always)
+    fileprivate func added(to sum: Self) -> Self {
+      let moved = _mm_sub_epi8(_mm_xor_si128(register, _mm_set1_epi8(0x20)), _mm_set1_epi8(0x10))
+      let product = _mm_mullo_epi16(sum.register, _mm_set1_epi16(0x6F4B))
+      return unsafeBitCast(_mm_add_epi16(product, _mm_max_epu8(moved, _mm_set1_epi8(0x36))), to: Self.self)
+    }
+
     /// 0xFF in each byte that lies in a range, and 0 in the others.
     @inline(__always)
     private func marks(in range: ClosedRange<UInt8>) -> SIMD2<UInt64> {
@@ -121,6 +129,13 @@ extension SIMD16<UInt8> {
     /// Of the bytes whose XOR with `text` is at most `most`.
     @inline(__always)
     func bits(near text: Self, within most: Self) -> UInt32 { Self.bits(of: (self ^ text) .<= most) }
+
+    /// Adds the bytes to a hash in eight lanes, for which all hexadecimal digits, and a few marks, are the same byte.
+    @inline(__always)
+    fileprivate func added(to sum: Self) -> Self {
+      let folded = unsafeBitCast(pointwiseMax((self ^ 0x20) &- 0x10, Self(repeating: 0x36)), to: SIMD8<UInt16>.self)
+      return unsafeBitCast(unsafeBitCast(sum, to: SIMD8<UInt16>.self) &* 0x6F4B &+ folded, to: Self.self)
+    }
 
     /// 0xFF in each byte that lies in a range, and 0 in the others.
     @inline(__always)
@@ -150,24 +165,50 @@ extension SIMD16<UInt8> {
   /// Bytes beyond ASCII count as letters.
   @inline(__always) var letterBits: UInt32 { Self.bits(of: letterMarks | halves) }
   @inline(__always) var digitBits: UInt32 { Self.bits(of: marks(in: 0x30...0x39)) }
+  @inline(__always) private var hexDigitMarks: SIMD2<UInt64> { marks(in: 0x30...0x39) | marks(in: 0x61...0x66) }
+  @inline(__always) var hexDigitBits: UInt32 { Self.bits(of: hexDigitMarks) }
 
   /// As two little-endian numbers, in which capitals are small letters, and other ASCII characters but digits are blanks.
+  ///
+  /// Bytes beyond ASCII keep only four bits.
   @inline(__always)
   var foldedWords: (low: UInt64, high: UInt64) {
-    let beyondASCII: SIMD2<UInt64> = halves & marks(in: 0x80...0xFF)
+    let beyondASCII: SIMD2<UInt64> = halves & marks(in: 0x80...0xFF) & 0x8F8F_8F8F_8F8F_8F8F
     let folded: SIMD2<UInt64> = halves & (letterMarks | marks(in: 0x30...0x39)) | beyondASCII | Self.blanks
     return (folded[0].littleEndian, folded[1].littleEndian)
   }
 }
 
-extension ShortText {
-  /// It is mutating, because Swift would otherwise copy all bytes to give them an address.
+/// The two passes over a line whose shape is looked up; its last row ends with it, and so may overlap the one before.
+extension Span<UInt8> {
+  /// It ignores all hexadecimal digits, so that a line finds a shape with identifiers.
   @inline(__always)
-  mutating func equals(_ text: Span<UInt8>) -> Bool {
-    count == text.count
-      && withUnsafeMutableBytes(of: &bytes) { Span(_unsafeBytes: UnsafeRawBufferPointer($0)).has(text, at: 0) }
+  func hashOfShape(seed: SIMD2<UInt64>) -> SIMD2<UInt64> {
+    var (sum, position) = (unsafeBitCast(seed, to: SIMD16<UInt8>.self), 0)
+    while position < count &- 16 {
+      sum = bytes.unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: SIMD16<UInt8>.self).added(to: sum)
+      position &+= 16
+    }
+    return unsafeBitCast(vector(at: Swift.max(0, count &- 16)).added(to: sum), to: SIMD2<UInt64>.self)
   }
 
+  @inline(__always)
+  func fits(_ rows: Span<ShapeRow>, from first: Int) -> Bool {
+    precondition(first >= 0 && first &+ (count &- 1) &>> 4 < rows.count && !isEmpty)
+    var (row, position) = (first, 0)
+    while position < count &- 16 {
+      guard
+        rows[unchecked: row].fits(bytes.unsafeLoadUnaligned(fromUncheckedByteOffset: position, as: SIMD16<UInt8>.self))
+      else {
+        return false
+      }
+      (row, position) = (row &+ 1, position &+ 16)
+    }
+    return rows[unchecked: row].fits(vector(at: Swift.max(0, count &- 16)))
+  }
+}
+
+extension ShortText {
   /// The text must fit.
   @inline(__always)
   mutating func assign(_ text: Span<UInt8>) {
@@ -186,6 +227,10 @@ extension ParserTables {
     return words.withUnsafeBytes {
       $0.baseAddress.unsafelyUnwrapped.loadUnaligned(fromByteOffset: offset, as: Item.self)
     }
+  }
+
+  public func items<Item: BitwiseCopyable>(of list: TableList<Item>) -> [Item] {
+    withItems(list) { $0.withUnsafeBufferPointer(Array.init) }
   }
 
   /// For a loop over the items, which then needs only one check.

@@ -8,6 +8,8 @@ extension UInt8 {
   @inlinable public static var backslash: UInt8 { UInt8(ascii: "\\") }
 
   @inlinable public var isDigit: Bool { self &- 0x30 < 10 }
+  /// Only small letters count, as most programs print identifiers.
+  @inlinable public var isHexDigit: Bool { isDigit || self &- 0x61 < 6 }
   @inlinable public var isCapital: Bool { self &- 0x41 < 26 }
   @inlinable public var isLetter: Bool { (self | 0x20) &- 0x61 < 26 }
   @inlinable public var isBlank: Bool { self == .blank || self == .tab }

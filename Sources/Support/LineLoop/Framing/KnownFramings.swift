@@ -1,18 +1,5 @@
 /// Removes a framing that an earlier line had, by comparing bytes and reading a time of day.
 public struct KnownFramings: Sendable {
-  /// Sixteen bytes of a framing; a byte matches if XOR with `text` gives at most `most`.
-  public struct Row: Hashable, Sendable {
-    fileprivate var text = SIMD16<UInt8>(repeating: .max)
-    fileprivate var most = SIMD16<UInt8>(repeating: .max)
-
-    /// It matches anything.
-    public init() {}
-
-    public mutating func expect(_ byte: UInt8, at place: Int) { (text[place], most[place]) = (byte, 0) }
-
-    public mutating func expectDigit(at place: Int) { (text[place], most[place]) = (0x30, 9) }
-  }
-
   /// What stands around the lines of one writer on one day.
   public struct Entry: Sendable {
     /// The lengths before and behind the text; only JSON has a suffix.
@@ -35,9 +22,9 @@ public struct KnownFramings: Sendable {
   public static let most: Int = 256
 
   private var entries: [Entry] = []
-  private var rows: [Row] = []
+  private var rows: [ShapeRow] = []
   /// The entry that last matched, by a hash of sixteen bytes at `name`.
-  private var byHash: [UInt8] = Array(repeating: 0, count: 2048)
+  private var byHash: [UInt8] = Array(repeating: 0, count: 1 << 14)
   private var name: Int = 0
   /// The number of the entry that the last line had.
   public private(set) var latest: Int = 0
@@ -47,7 +34,7 @@ public struct KnownFramings: Sendable {
   public var count: Int { entries.count }
 
   /// `name` is where the lines of different writers differ.
-  public mutating func add(_ entry: Entry, rows new: [Row], name: Int) {
+  public mutating func add(_ entry: Entry, rows new: [ShapeRow], name: Int) {
     entries.append(entry)
     entries[entries.count - 1].row = rows.count
     rows += new
@@ -63,12 +50,12 @@ public struct KnownFramings: Sendable {
   ) {
     let (allEntries, allRows) = (entries, rows)
     let entries: Span<Entry> = allEntries.span
-    let rows: Span<Row> = allRows.span
+    let rows: Span<ShapeRow> = allRows.span
     for index in lines.indices {
       let line: LineRange = lines[index]
       // The next line's writer cannot be predicted, so a hash is faster than a search.
       let start: Int = Int(line.start) &+ name
-      let hash = Int(((bytes.word(at: start) &+ bytes.word(at: start &+ 8) &* 5) &* 0x9E37_79B9_7F4A_7C15) &>> 53)
+      let hash = Int(((bytes.word(at: start) &+ bytes.word(at: start &+ 8) &* 5) &* 0x9E37_79B9_7F4A_7C15) &>> 50)
       var entry = Int(byHash[hash])
       var record: LineRecord? = entries[entry].record(of: line, in: bytes, rows)
       if record == nil {
@@ -83,9 +70,11 @@ public struct KnownFramings: Sendable {
   }
 
   @inline(never)
-  private static func search(_ entries: Span<Entry>, for line: LineRange, in bytes: Span<UInt8>, _ rows: Span<Row>) -> (
-    Int, LineRecord
-  )? {
+  private static func search(_ entries: Span<Entry>, for line: LineRange, in bytes: Span<UInt8>, _ rows: Span<ShapeRow>)
+    -> (
+      Int, LineRecord
+    )?
+  {
     for entry in entries.indices.reversed() {
       if let record = entries[entry].record(of: line, in: bytes, rows) { return (entry, record) }
     }
@@ -96,7 +85,7 @@ public struct KnownFramings: Sendable {
 extension KnownFramings.Entry {
   /// Nil if the line has another framing.
   @inline(__always)
-  fileprivate func record(of line: LineRange, in bytes: Span<UInt8>, _ rows: Span<KnownFramings.Row>) -> LineRecord? {
+  fileprivate func record(of line: LineRange, in bytes: Span<UInt8>, _ rows: Span<ShapeRow>) -> LineRecord? {
     let (first, last) = (Int(line.start), Int(line.end))
     guard prefix &+ suffix <= last &- first, Self.matches(rows, from: row, bytes, at: first, length: prefix) else {
       return nil
@@ -126,7 +115,7 @@ extension KnownFramings.Entry {
 
   @inline(__always)
   private static func matches(
-    _ rows: Span<KnownFramings.Row>,
+    _ rows: Span<ShapeRow>,
     from first: Int,
     _ bytes: Span<UInt8>,
     at start: Int,
@@ -134,9 +123,7 @@ extension KnownFramings.Entry {
   ) -> Bool {
     var (row, offset) = (first, 0)
     while offset < length {
-      guard bytes.vector(at: start &+ offset).bits(near: rows[row].text, within: rows[row].most) == 0xFFFF else {
-        return false
-      }
+      guard rows[row].fits(bytes.vector(at: start &+ offset)) else { return false }
       (row, offset) = (row &+ 1, offset &+ 16)
     }
     return true
@@ -144,7 +131,7 @@ extension KnownFramings.Entry {
 
   /// Whether the framing ends where the text begins, and its suffix follows the text.
   @inline(__always)
-  private func isWhole(_ text: Range<Int>, in bytes: Span<UInt8>, _ rows: Span<KnownFramings.Row>) -> Bool {
+  private func isWhole(_ text: Range<Int>, in bytes: Span<UInt8>, _ rows: Span<ShapeRow>) -> Bool {
     guard suffix > 0 else { return !Self.mayContinuePrefix(bytes, at: text.lowerBound) }
     guard Self.matches(rows, from: row &+ (prefix &+ 15) / 16, bytes, at: text.upperBound, length: suffix) else {
       return false

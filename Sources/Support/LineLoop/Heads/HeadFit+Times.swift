@@ -35,7 +35,9 @@ extension HeadFit {
       time.milliseconds &+= Int64(clock.milliseconds)
       return takeMarkedFraction(step, in: text, at: start &+ 8)
     case .epoch: return takeEpoch(in: text, at: start)
-    case .fraction: return text[orZero: start].isDigit ? takeFraction(in: text, at: start) : nil
+    case .fraction:
+      hasSplitClock = true
+      return text[orZero: start].isDigit ? takeFraction(in: text, at: start) : nil
     case .monthName: return takeMonthName(in: text, at: start)
     case .looseDay:
       let first: Int = text[orZero: start] == .blank ? start &+ 1 : start
@@ -56,6 +58,7 @@ extension HeadFit {
     case .month: date.month = Int8(value)
     case .day: date.day = Int8(value)
     default:
+      hasSplitClock = true
       let (most, length) = step.kind == .hour ? (23, 3_600_000) : step.kind == .minute ? (59, 60_000) : (60, 1000)
       time.milliseconds += Int64(value * length)
       return value <= most ? takeMarkedFraction(step, in: text, at: start + 2) : nil
@@ -71,13 +74,9 @@ extension HeadFit {
   }
 
   private mutating func takeMonthName(in text: Span<UInt8>, at start: Int) -> Int? {
-    let names: StaticString = "janfebmaraprmayjunjulaugsepoctnovdec"
-    let lowered: UInt64 = text.word(at: start) | 0x20_2020
-    for month in 0..<12 where names.withUTF8Buffer({ $0.span.has(word: lowered, length: 3, at: month &* 3) }) {
-      date.month = Int8(month + 1)
-      return start + 3
-    }
-    return nil
+    guard let month = text.month(at: start) else { return nil }
+    date.month = Int8(month)
+    return start + 3
   }
 
   @inline(__always)

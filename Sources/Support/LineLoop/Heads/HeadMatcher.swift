@@ -5,12 +5,29 @@ public struct HeadFit: Sendable {
   public var message: Int = 0
   /// -1 if there is none.
   public var processID: Int = -1
+  /// Where the process ID and the time are printed.
+  public var processIDStart: Int32 = -1
+  fileprivate(set) var timeBounds: (start: Int32, end: Int32) = (.max, 0)
   /// The position of the level word in its component, or -1.
   public var level: Int32 = -1
   /// Whether `{skip}` passed over a level word, so that another head may match better.
   public var isWeak: Bool = false
   var fieldCount: UInt8 = 0
   var date = SplitDate()
+  /// Whether the layout has hours, minutes, seconds or their fraction as parts of their own.
+  var hasSplitClock: Bool = false
+
+  /// Empty unless the time of day is `hh:mm:ss` with its fraction.
+  public var timeRange: Range<Int> {
+    hasSplitClock ? 0..<0 : Int(min(timeBounds.start, timeBounds.end))..<Int(timeBounds.end)
+  }
+
+  /// Notes a part of the time, and returns its end.
+  @inline(__always)
+  fileprivate mutating func cover(from start: Int, to end: Int?) -> Int? {
+    timeBounds = (min(timeBounds.start, Int32(truncatingIfNeeded: start)), Int32(truncatingIfNeeded: end ?? start))
+    return end
+  }
 }
 
 /// Matches a line's head, the text before its message, by running the steps of a layout.
@@ -80,8 +97,9 @@ public struct HeadMatcher: Sendable {
       switch steps[index].kind {
       case .blanks: end = position
       case .literal: end = Self.has(steps[index], in: text, at: position) ? position &+ Int(steps[index].number) : nil
-      case .dateTime: end = fit.takeDateTime(steps[index], in: text, at: position, &times)
-      case .zone: end = fit.takeZone(in: text, at: position, &times)
+      case .dateTime:
+        end = fit.cover(from: position, to: fit.takeDateTime(steps[index], in: text, at: position, &times))
+      case .zone: end = fit.cover(from: position, to: fit.takeZone(in: text, at: position, &times))
       case .level: end = takeLevel(in: text, at: position, tables)
       case .pid: end = takeProcessID(in: text, at: position)
       case .field: end = takeField(index, of: steps, in: text, at: position)
@@ -89,7 +107,7 @@ public struct HeadMatcher: Sendable {
       case .message:
         fit.message = position
         return position <= text.count && fit.finishDate()
-      default: end = fit.takePart(steps[index], in: text, at: position)
+      default: end = fit.cover(from: position, to: fit.takePart(steps[index], in: text, at: position))
       }
       guard let end else { return false }
       let sequel: LayoutStep.Sequel = steps[index].sequel
@@ -117,8 +135,8 @@ public struct HeadMatcher: Sendable {
 
   @inline(__always)
   private mutating func takeProcessID(in text: Span<UInt8>, at start: Int) -> Int? {
-    let (value, end) = text.number(upTo: 10, at: start)
-    fit.processID = value
+    let (value, end) = text.processID(at: start)
+    (fit.processID, fit.processIDStart) = (value, Int32(truncatingIfNeeded: start))
     return end > start ? end : nil
   }
 
@@ -173,7 +191,7 @@ public struct HeadMatcher: Sendable {
       (fit, hasPassedLevel, position) = (before, step.kind == .level, position &+ 1)
     }
     fit.isWeak = fit.isWeak || hasPassedLevel
-    if fit.processID < 0 { takeBracketedNumber(in: text.extracting(start..<position)) }
+    if fit.processID < 0 { takeBracketedNumber(in: text.extracting(first: position), from: start) }
     return true
   }
 
@@ -207,18 +225,22 @@ public struct HeadMatcher: Sendable {
   }
 
   /// A number in brackets in the skipped text is the process ID.
-  private mutating func takeBracketedNumber(in skipped: Span<UInt8>) {
-    var open: Int = -1
+  private mutating func takeBracketedNumber(in skipped: Span<UInt8>, from start: Int) {
+    var open: Int = start &- 1
     while true {
       open = skipped.firstIndex(of: UInt8(ascii: "["), from: open &+ 1, to: skipped.count)
       guard open < skipped.count else { return }
-      let (value, end) = skipped.number(upTo: 10, at: open &+ 1)
-      if end > open &+ 1, skipped[orZero: end].is("]") { return fit.processID = value }
+      let (value, end) = skipped.processID(at: open &+ 1)
+      guard end > open &+ 1, skipped[orZero: end].is("]") else { continue }
+      return (fit.processID, fit.processIDStart) = (value, Int32(truncatingIfNeeded: open &+ 1))
     }
   }
 }
 
 extension Span<UInt8> {
+  @inline(__always)
+  public func processID(at start: Int) -> (value: Int, end: Int) { number(upTo: 10, at: start) }
+
   /// Patroni's heads may fit a line that it passes on, but only PostgreSQL prints two blanks before its message.
   @inline(__always)
   public func isRelayed(message: Int) -> Bool { message <= count && self[orZero: message &- 2] == .blank }

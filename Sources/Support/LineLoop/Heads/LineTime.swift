@@ -72,3 +72,28 @@ extension Span<UInt8> {
     return (((hour &* 60 &+ minute) &* 60 &+ second) &* 1000, second)
   }
 }
+
+extension Span<UInt8> {
+  /// The number of the month whose English name begins with the next three bytes, in any case.
+  @inline(__always)
+  public func month(at position: Int) -> Int? {
+    func name(_ letters: StaticString) -> UInt64 {
+      letters.withUTF8Buffer { UInt64($0[0]) | UInt64($0[1]) << 8 | UInt64($0[2]) << 16 }
+    }
+    return switch word(at: position) & 0xFF_FFFF | 0x20_2020 {
+    case name("jan"): 1
+    case name("feb"): 2
+    case name("mar"): 3
+    case name("apr"): 4
+    case name("may"): 5
+    case name("jun"): 6
+    case name("jul"): 7
+    case name("aug"): 8
+    case name("sep"): 9
+    case name("oct"): 10
+    case name("nov"): 11
+    case name("dec"): 12
+    default: nil
+    }
+  }
+}

@@ -4,11 +4,16 @@ public struct LineTemplate: Sendable {
   public private(set) var wordCount: Int = 0
   /// Whether there is nothing but a time.
   public private(set) var isEmpty: Bool = true
-  /// The first number, with which a client may count its attempts; it is no part of the template.
-  public private(set) var counter: Int?
+  /// The first number, with which a client may count its attempts, or -1; it is no part of the template.
+  public private(set) var counter: Int = -1
+  private var counterStart: Int16 = -1
+  private var counterLength: Int16 = 0
 
   private static var reach: Int { 1024 }
   private static var longestCounter: Int { 12 }
+
+  /// That of an empty line.
+  public init() {}
 
   public init(_ line: Span<UInt8>, without time: Range<Int>?) {
     let text: Span<UInt8> = line.extracting(first: Self.reach)
@@ -16,10 +21,19 @@ public struct LineTemplate: Sendable {
     if let time, time.upperBound < text.count { add(time.upperBound..<text.count, of: text) }
   }
 
+  /// Whether two lines of one shape have the same words, and their counters at the same place.
+  public func isAlike(_ other: LineTemplate) -> Bool {
+    (words, wordCount, isEmpty, counterStart) == (other.words, other.wordCount, other.isEmpty, other.counterStart)
+  }
+
+  /// Makes it that of another line that is alike.
+  public mutating func takeCounter(of line: Span<UInt8>) {
+    if counter >= 0 { counter = line.number(upTo: Int(counterLength), at: Int(counterStart)).value }
+  }
+
   /// Whether this line has the number of the attempt that follows another line's.
   public func countsOn(from earlier: LineTemplate) -> Bool {
-    guard let counter, let before = earlier.counter else { return false }
-    return before > 2 && (1...3).contains(counter - before)
+    earlier.counter > 2 && (1...3).contains(counter - earlier.counter)
   }
 
   /// A run of letters and digits is a word if it has only letters, and a number if it has only digits.
@@ -42,8 +56,8 @@ public struct LineTemplate: Sendable {
         starts &= starts &- 1
       }
       starts = beginnings & digits
-      while starts != 0, counter == nil {
-        counter = Self.number(at: position &+ starts.trailingZeroBitCount, of: text, before: range.upperBound)
+      while starts != 0, counter < 0 {
+        takeCounter(at: position &+ starts.trailingZeroBitCount, of: text, before: range.upperBound)
         starts &= starts &- 1
       }
       (position, isInRun) = (position &+ 16, (letters | digits) &>> 15)
@@ -68,9 +82,12 @@ public struct LineTemplate: Sendable {
     (words, wordCount) = (hash, wordCount &+ 1)
   }
 
-  private static func number(at start: Int, of text: Span<UInt8>, before limit: Int) -> Int? {
-    let (value, end) = text.number(upTo: min(longestCounter, limit &- start), at: start)
+  private mutating func takeCounter(at start: Int, of text: Span<UInt8>, before limit: Int) {
+    let (value, end) = text.number(upTo: min(Self.longestCounter, limit &- start), at: start)
     let next: UInt8 = end < limit ? text[orZero: end] : 0
-    return next.isDigit || next.isLetter || next >= 0x80 ? nil : value
+    guard !next.isDigit, !next.isLetter, next < 0x80 else { return }
+    (counter, counterStart, counterLength) = (
+      value, Int16(truncatingIfNeeded: start), Int16(truncatingIfNeeded: end &- start)
+    )
   }
 }

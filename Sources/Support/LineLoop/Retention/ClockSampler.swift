@@ -49,6 +49,9 @@ public struct ClockSampler: Sendable {
 
   init() { restart() }
 
+  /// Whether the latest line had a time in its head.
+  public var hasOwnTime: Bool { latest.own.kind != .none }
+
   /// Returns to the shortest steps.
   public mutating func restart() {
     (step, shortStep, shortestSilence, idleStep) = (Self.shortestStep, 200, Self.gap, 30_000)

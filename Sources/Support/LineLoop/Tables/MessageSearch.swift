@@ -1,6 +1,9 @@
 /// Runs a message's pattern where its literal alone does not decide.
 public protocol MessagePatterns: AnyObject {
   func matches(_ slot: Int32, _ text: Span<UInt8>) -> Bool
+
+  /// Whether the pattern matches all lines of a shape, or none; `symbols` are a part of `Shape.symbols`.
+  func isFixed(_ slot: Int32, on symbols: Span<UInt8>, hasIdentifiers: Bool) -> Bool
 }
 
 /// Finds a text's message by its literals, with the same result as trying every pattern in turn.

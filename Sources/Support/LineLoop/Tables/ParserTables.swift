@@ -4,14 +4,17 @@
 /// order of their sizes, so that the block has no padding of undefined value.
 public struct ParserTables: Sendable {
   public let words: [UInt64]
-  public private(set) var lists = TableDirectory()
   /// In bytes.
   @usableFromInline let size: Int
 
   public init(words: [UInt64]) {
-    (self.words, size) = (words, words.count * 8)
-    if !words.isEmpty { lists = self[TableList(offset: 0, count: 1), 0] }
+    self.words = words.isEmpty ? Array(repeating: 0, count: MemoryLayout<TableDirectory>.size / 8 + 1) : words
+    size = self.words.count * 8
   }
+
+  /// It is read where it lies, so that the tables are passed in two registers.
+  @inlinable @inline(__always)
+  public var lists: TableDirectory { self[TableList(offset: 0, count: 1), 0] }
 
   @inlinable @inline(__always)
   public func head(_ number: Int) -> TableHead { self[lists.heads, number] }
@@ -21,11 +24,6 @@ public struct ParserTables: Sendable {
 
   @inlinable @inline(__always)
   public func message(_ slot: Int32) -> TableMessage { self[lists.messages, Int(slot)] }
-
-  @inlinable
-  public func items<Item: BitwiseCopyable>(of list: TableList<Item>) -> [Item] {
-    (0..<list.count).map { self[list, $0] }
-  }
 
   @inline(__always)
   func has(_ literal: TableLiteral, in text: Span<UInt8>, at start: Int) -> Bool {
@@ -65,6 +63,10 @@ public struct TableList<Item>: BitwiseCopyable, Sendable {
   @inlinable public var isEmpty: Bool { length == 0 }
 }
 
+extension TableList<UInt8> {
+  func part(_ range: Range<Int>) -> Self { Self(offset: Int(offset) + range.lowerBound, count: range.count) }
+}
+
 /// The beginning of the block.
 public struct TableDirectory: BitwiseCopyable, Sendable {
   /// In the order in which they are tried.
@@ -83,6 +85,13 @@ public struct TableDirectory: BitwiseCopyable, Sendable {
   public var unindexedSigns = TableList<Int32>()
   /// For each kind of event, the numbers of its rules.
   public var eventRules = TableList<TableList<Int32>>()
+  /// The texts that heads look for: the literals of layouts, level words, and the keys of records.
+  public var layoutWords = TableList<TableList<UInt8>>()
+  /// The literals of the traits, and those without which no message has an event and no rule fits.
+  public var shortLiterals = StoredKeys()
+  public var longLiterals = StoredKeys()
+  /// The numbers of the groups that every line is taken to have, as one of their messages needs no literal.
+  public var unconditionalGroups = TableList<UInt8>()
   public var hasUsersSigns: Bool = false
 
   public init() {}
