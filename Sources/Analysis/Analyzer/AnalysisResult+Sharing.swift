@@ -44,24 +44,26 @@ extension AnalysisResult {
     return lines
   }
 
-  /// Reads the input again for the lines that must stay behind, by input.
-  package func withheldLines(withNeighbours: Bool) -> [Int: UsedLines.Withheld] {
-    let hasOthers: Bool = sources.contains { $0.isOfUnknownProgram || $0.framing.isOfHost } || !foreignSources.isEmpty
-    guard let reading, hasOthers else { return [:] }
-    let shared: [TimedEvent] = sharedEvents(withNeighbours: withNeighbours)
-    var lines = UsedLines(
-      usedArrivals(among: shared),
-      attempts: shared.map(\.event).filter(\.kind.isOfClient),
-      besides: clusterLines(withNeighbours: withNeighbours),
-      sources,
-      maskedBy: showsSecrets ? nil : reading.catalogue
-    )
-    Self.reread(reading) { lines.take($0) }
-    return lines.result
-  }
-
   /// Says which lines of an input are wanted, by their numbers.
   package typealias LineChoice = (_ input: Int, _ number: Int) -> Bool
+
+  /// A function that reads the input again for those of some lines that must stay behind, by input.
+  ///
+  /// It holds no events but the attempts of clients.
+  package func withholder(withNeighbours: Bool) -> (LineChoice) -> [Int: UsedLines.Withheld] {
+    let hasOthers: Bool = sources.contains { $0.isOfUnknownProgram || $0.framing.isOfHost } || !foreignSources.isEmpty
+    guard let reading, hasOthers else { return { _ in [:] } }
+    let shared: [TimedEvent] = sharedEvents(withNeighbours: withNeighbours)
+    let (arrivals, attempts) = (usedArrivals(among: shared), shared.map(\.event).filter(\.kind.isOfClient))
+    let (clusterLines, catalogue) = (
+      clusterLines(withNeighbours: withNeighbours), showsSecrets ? nil : reading.catalogue
+    )
+    return { [sources] isWanted in
+      var lines = UsedLines(arrivals, attempts: attempts, besides: clusterLines, sources, maskedBy: catalogue)
+      Self.reread(reading) { lines.take($0, where: isWanted) }
+      return lines.result
+    }
+  }
 
   /// A function that reads the input again for what is shown of some lines, by input and number.
   ///

@@ -1,3 +1,4 @@
+import Algorithms
 package import Analyzer
 import Configuration
 import Diagnosis
@@ -77,10 +78,25 @@ package struct CaseBuilder {
     /// Line numbers of each input.
     var ranges: [[ClosedRange<Int>]]
     var context: Double?
-    var keptLines: Int
     var withheld: Withheld = [:]
 
     var widened: [[ClosedRange<Int>]] { ranges.map { $0.map { $0.lowerBound - CaseBuilder.leadIn...$0.upperBound } } }
+
+    var keptLines: Int { without(ranges).joined().reduce(0) { $0 + $1.count } }
+
+    /// The lines that are read to write the bundle.
+    var read: AnalysisResult.LineChoice {
+      let all: [[Range<Int>]] = without(widened).map { Array(RangeSet($0.map { Range($0) }).ranges) }
+      return { input, number in
+        guard all.indices.contains(input) else { return false }
+        let next: Int = all[input].partitioningIndex { $0.upperBound > number }
+        return next < all[input].count && all[input][next].contains(number)
+      }
+    }
+
+    private func without(_ lines: [[ClosedRange<Int>]]) -> [[ClosedRange<Int>]] {
+      lines.enumerated().map { input, ranges in ranges.subtracting(withheld[input]?.ranges ?? []) }
+    }
   }
 
   /// What the bundle needs of the analysis of all lines; the events are freed before the next analysis.
@@ -89,7 +105,7 @@ package struct CaseBuilder {
     let configuration: ConfigurationSummary?
     /// The excerpts to try, and the lines to withhold, in order.
     var cuts: [Cut] = []
-    let withheld: [Withheld]
+    let withheld: [(AnalysisResult.LineChoice) -> Withheld]
     let edits: (AnalysisResult.LineChoice) -> [Int: [Int: [LineEdit]]]
   }
 
@@ -102,17 +118,35 @@ package struct CaseBuilder {
     let plan = InputPlan(logsAt: paths)
     let inputs = try inputs(of: plan, &folder)
     let analysed: Analysed = try analyze(paths, inputs)
+    let candidates: [Selection] = Self.selections(from: analysed.cuts, inputs)
+    // The first excerpt of a long log nearly always gives its incidents, which the bundle's own report then shows.
+    if inputs.isLong, var first = candidates.first {
+      first.withheld = analysed.withheld[0](first.read)
+      var written = try ScratchFolder()
+      let (bundle, expected) = try bundle(first, of: inputs, plan, analysed, in: &written)
+      if Self.outline(bundle.report) == Self.outline(expected) {
+        logs = consume written
+        return checked(bundle, against: expected)
+      }
+    }
+    var selection: Selection = try select(among: candidates, inputs, analysed)
+    selection.withheld = try mostWithheld(from: selection, inputs, analysed)
+    let (bundle, expected) = try bundle(selection, of: inputs, plan, analysed, in: &logs)
+    return checked(bundle, against: expected)
+  }
+
+  /// Writes the redacted lines and analyzes them; `expected` is the report on all lines, redacted.
+  private func bundle(
+    _ chosen: Selection,
+    of inputs: Inputs,
+    _ plan: InputPlan,
+    _ analysed: Analysed,
+    in logs: inout ScratchFolder
+  ) throws -> (bundle: CaseBundle, expected: Report) {
+    var selection: Selection = chosen
     let (whole, configuration) = (analysed.report, analysed.configuration)
-    var selection = try select(from: analysed.cuts, inputs, whole, configuration)
-    selection.withheld = try mostWithheld(among: analysed.withheld, from: selection, inputs, whole, configuration)
-    let read: [RangeSet<Int>] = selection.widened.enumerated().map { input, ranges in
-      RangeSet(ranges.subtracting(selection.withheld[input]?.ranges ?? []).map { Range($0) })
-    }
-    for (input, edits) in analysed.edits({ read.indices.contains($0) && read[$0].contains($1) }) {
+    for (input, edits) in analysed.edits(selection.read) {
       selection.withheld[input, default: UsedLines.Withheld()].edits = edits
-    }
-    selection.keptLines = selection.ranges.enumerated().reduce(0) { count, input in
-      input.element.subtracting(selection.withheld[input.offset]?.ranges ?? []).reduce(count) { $0 + $1.count }
     }
     let (redactor, widths) = try redactor(for: whole, inputs, selection)
     let report = redactor.redacted(whole)
@@ -136,8 +170,8 @@ package struct CaseBuilder {
       keptLines: selection.keptLines,
       redacted: redaction.hidden.map(\.rawValue).sorted()
     )
-    let replayed = try replayed(report, manifest, in: logs)
-    return CaseBundle(manifest: manifest, report: replayed, logs: try names.map { try logs.file($0) })
+    let replayed: Report = try replayed(manifest, in: logs).withTotals(of: report)
+    return (CaseBundle(manifest: manifest, report: replayed, logs: try names.map { try logs.file($0) }), report)
   }
 
   // MARK: - Reading
@@ -185,7 +219,7 @@ package struct CaseBuilder {
     var analysed = Analysed(
       report: whole.report,
       configuration: whole.configuration,
-      withheld: (hasNeighbours ? [false, true] : [false]).map(whole.withheldLines),
+      withheld: (hasNeighbours ? [false, true] : [false]).map(whole.withholder),
       edits: whole.editor()
     )
     guard inputs.isLong || !whole.report.incidents.isEmpty else { return analysed }
@@ -199,40 +233,41 @@ package struct CaseBuilder {
     return analysed
   }
 
-  /// The smallest excerpt that gives the same report, or for a long log the same incidents.
-  private func select(from cuts: [Cut], _ inputs: Inputs, _ whole: Report, _ configuration: ConfigurationSummary?)
-    throws -> Selection
-  {
-    let everything = Selection(ranges: inputs.lines.map { [1...max(1, $0)] }, keptLines: inputs.lines.reduce(0, +))
+  /// The excerpts that leave out any line, the smallest first.
+  private static func selections(from cuts: [Cut], _ inputs: Inputs) -> [Selection] {
+    let everything: Selection = everything(of: inputs)
     // Logs are cut at different times, and one that is silent while others go on looks like an outage.
-    let uncut = inputs.isLong ? [[], inputs.small].distinct : [[]]
-    var tried: Set<[[ClosedRange<Int>]]> = []
-    for (context, cut) in cuts {
-      for uncut in uncut {
-        let ranges = cut.indices.map { uncut.contains($0) && inputs.lines[$0] > 0 ? everything.ranges[$0] : cut[$0] }
-        let keptLines = ranges.joined().reduce(0) { $0 + $1.count }
-        guard keptLines < everything.keptLines, tried.insert(ranges).inserted else { continue }
-        let report = try report(on: ranges, of: inputs, configuration).withTotals(of: whole)
-        if inputs.isLong ? Self.outline(report) == Self.outline(whole) : report == whole {
-          return Selection(ranges: ranges, context: context, keptLines: keptLines)
-        }
+    let uncut: [Set<Int>] = inputs.isLong ? [[], inputs.small].distinct : [[]]
+    let all: [Selection] = product(cuts, uncut).map { cut, uncut in
+      let ranges = cut.ranges.indices.map {
+        uncut.contains($0) && inputs.lines[$0] > 0 ? everything.ranges[$0] : cut.ranges[$0]
       }
+      return Selection(ranges: ranges, context: cut.context)
     }
-    return everything
+    return all.filter { $0.keptLines < inputs.lines.reduce(0, +) }.uniqued(on: \.ranges)
+  }
+
+  private static func everything(of inputs: Inputs) -> Selection {
+    Selection(ranges: inputs.lines.map { [1...max(1, $0)] })
+  }
+
+  /// The first excerpt that gives the same report, or for a long log the same incidents.
+  private func select(among candidates: [Selection], _ inputs: Inputs, _ analysed: Analysed) throws -> Selection {
+    let whole: Report = analysed.report
+    let reproducing: Selection? = try candidates.first { candidate in
+      let report = try report(on: candidate.ranges, of: inputs, analysed.configuration).withTotals(of: whole)
+      return inputs.isLong ? Self.outline(report) == Self.outline(whole) : report == whole
+    }
+    return reproducing ?? Self.everything(of: inputs)
   }
 
   /// The lines of other services stay behind, unless the report is another one without them.
-  private func mostWithheld(
-    among choices: [Withheld],
-    from selection: Selection,
-    _ inputs: Inputs,
-    _ whole: Report,
-    _ configuration: ConfigurationSummary?
-  ) throws -> Withheld {
+  private func mostWithheld(from selection: Selection, _ inputs: Inputs, _ analysed: Analysed) throws -> Withheld {
+    let choices: [Withheld] = analysed.withheld.map { $0(selection.read) }
     guard choices.count > 1 else { return choices[0] }
     let reproducing: Withheld? = try choices.first { withheld in
-      let report = try report(on: selection.ranges, without: withheld, of: inputs, configuration)
-      return Self.outline(report.withTotals(of: whole)) == Self.outline(whole)
+      let report = try report(on: selection.ranges, without: withheld, of: inputs, analysed.configuration)
+      return Self.outline(report.withTotals(of: analysed.report)) == Self.outline(analysed.report)
     }
     return reproducing ?? choices[0]
   }
@@ -337,8 +372,8 @@ package struct CaseBuilder {
     return stored
   }
 
-  /// The report on the redacted lines; warns if its incidents or steps differ from those of `whole`.
-  private func replayed(_ whole: Report, _ manifest: CaseManifest, in logs: borrowing ScratchFolder) throws -> Report {
+  /// The report on the redacted lines.
+  private func replayed(_ manifest: CaseManifest, in logs: borrowing ScratchFolder) throws -> Report {
     let options = try manifest.options.applied(to: options)
     let replay = CaseReplay(
       names: manifest.logs,
@@ -346,7 +381,12 @@ package struct CaseBuilder {
       options: options,
       runner: runner
     )
-    let report = try replay.run(in: logs).report.withTotals(of: whole)
+    return try replay.run(in: logs).report
+  }
+
+  /// Warns if the bundle's incidents or steps differ from those of `whole`.
+  private func checked(_ bundle: CaseBundle, against whole: Report) -> CaseBundle {
+    let report: Report = bundle.report
     let isRenamed = !redaction.hidden.isEmpty
     if Self.outline(report) != Self.outline(whole)
       || !isRenamed && report.steps.map(\.summary) != whole.steps.map(\.summary)
@@ -355,7 +395,7 @@ package struct CaseBuilder {
         "the report on the redacted lines differs from the original one in its incidents or steps. Compare both before you share them."
       )
     }
-    return report
+    return bundle
   }
 
   /// A fingerprint for comparing two reports, which ignores names and their order.

@@ -38,7 +38,11 @@ public struct LineFilter: Sendable {
   public mutating func take(_ block: ArraySlice<UInt8>) {
     var start = block.startIndex
     while start < block.endIndex {
-      if !isInside { beginLine() }
+      if !isInside {
+        start = emptyLines(of: block, from: start)
+        guard start < block.endIndex else { return }
+        beginLine()
+      }
       let feed = block[start...].firstLineFeed
       let end = feed.map { $0 + 1 } ?? block.endIndex
       if isKept { bytes += block[start..<(feed ?? end)].prefix(longestLine - (bytes.count - lineStart)) }
@@ -50,6 +54,21 @@ public struct LineFilter: Sendable {
       isInside = feed == nil
       start = end
     }
+  }
+
+  /// Passes the whole lines up to the next kept one, which is most of a long log; returns where they end.
+  private mutating func emptyLines(of block: ArraySlice<UInt8>, from first: Int) -> Int {
+    let number: Int = self.first + lines
+    while let range = ranges.first, range.upperBound < number { ranges.removeFirst() }
+    let most: Int = ranges.first.map { $0.lowerBound - number } ?? .max
+    var (start, count) = (first, 0)
+    let times: [Int: String] = withheld?.times ?? [:]
+    while count < most, times.isEmpty || times[number + count] == nil, let feed = block[start...].firstLineFeed {
+      (start, count) = (feed + 1, count + 1)
+    }
+    bytes += repeatElement(0x0A, count: count)
+    (lines, lineStart) = (lines + count, bytes.count)
+    return start
   }
 
   /// In the line that has just been completed.

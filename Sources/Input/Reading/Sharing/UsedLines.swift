@@ -44,12 +44,12 @@ package struct UsedLines: ~Copyable {
     for event in attempts { templates[event.source, default: []].insert(LineTemplate(of: event).words) }
   }
 
-  package mutating func take(_ batch: borrowing LineBatch) {
+  /// Lines that are not wanted may or may not be among the withheld ones.
+  package mutating func take(_ batch: borrowing LineBatch, where isWanted: (_ input: Int, _ number: Int) -> Bool) {
     for (arrival, record) in zip(batch.firstArrival..., batch.lines) {
-      guard sources.indices.contains(Int(record.source)), case let source = sources[Int(record.source)] else {
-        continue
-      }
-      let number = Int(record.number)
+      let (index, number) = (Int(record.source), Int(record.number))
+      guard sources.indices.contains(index), isWanted(sources[index].input, number) else { continue }
+      let source: Source = sources[index]
       // The prose and the settings of a help request are empty records.
       let mayBePrivate: Bool =
         record.length > 0 && !clusterLines.contains(source: record.source, program: record.program)
