@@ -86,10 +86,10 @@ package struct CaseBuilder {
 
     /// The lines that are read to write the bundle.
     var read: AnalysisResult.LineChoice {
-      let all: [[Range<Int>]] = without(widened).map { Array(RangeSet($0.map { Range($0) }).ranges) }
+      let all: [[ClosedRange<Int>]] = without(widened)
       return { input, number in
         guard all.indices.contains(input) else { return false }
-        let next: Int = all[input].partitioningIndex { $0.upperBound > number }
+        let next: Int = all[input].partitioningIndex { $0.upperBound >= number }
         return next < all[input].count && all[input][next].contains(number)
       }
     }
@@ -406,13 +406,5 @@ package struct CaseBuilder {
         return "\(incident.kind) \(incident.status) \(incident.startedAt) \(incident.rootCause.code) \(findings) "
           + "\(incident.impact.writeOutage?.duration ?? -1)"
       }
-  }
-}
-
-extension [ClosedRange<Int>] {
-  fileprivate func subtracting(_ others: [ClosedRange<Int>]) -> [ClosedRange<Int>] {
-    guard !others.isEmpty else { return self }
-    let rest: RangeSet<Int> = RangeSet(map { Range($0) }).subtracting(RangeSet(others.map { Range($0) }))
-    return rest.ranges.map { ClosedRange($0) }
   }
 }
