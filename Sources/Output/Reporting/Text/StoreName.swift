@@ -40,12 +40,12 @@ public struct StoreName: Sendable {
   /// A sentence with the name; a bare "DCS" stays, since it may be part of a quoted log line.
   public func sentence(_ general: String) -> String {
     let text = programs.reduce(general) { text, program in
-      guard text.contains("he " + program.role), !text.contains("proxy or pooler") else { return text }
+      guard text.includes("he " + program.role), !text.includes("proxy or pooler") else { return text }
       return Self.changingUnquoted(text) {
         $0.replacing("The " + program.role, with: program.name).replacing("the " + program.role, with: program.name)
       }
     }
-    guard let name, text.contains("DCS") else { return text }
+    guard let name, text.includes("DCS") else { return text }
     let (opening, inner) = name.hasSuffix("API") ? ("The \(name)", "the \(name)") : (name, name)
     return Self.changingUnquoted(text) {
       $0.replacing("The DCS", with: opening).replacing("the DCS", with: inner)
@@ -58,7 +58,7 @@ public struct StoreName: Sendable {
 
   /// A text that quotes no log line, with the name.
   public func label(_ text: String) -> String {
-    guard let name, text.contains("DCS") else { return text }
+    guard let name, text.includes("DCS") else { return text }
     return Self.changingUnquoted(sentence(text)) { part in
       part.split(separator: " ", omittingEmptySubsequences: false).map { $0 == "DCS" ? name[...] : $0 }
         .joined(separator: " ")
