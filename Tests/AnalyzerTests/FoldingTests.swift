@@ -124,6 +124,24 @@ struct FoldingTests {
     #expect(kept.thinned.count == (works ? 0 : failing.count))
   }
 
+  @Test(
+    "What a running program repeats for different clients or files is no loop",
+    arguments: [
+      "pooler | TIME [1] WARNING C-0x55: shop/app@10.0.0.9:3NUMBER pooler error: query_wait_timeout",
+      "pg1 | TIME [7] LOG:  archive command failed with exit code 1\n"
+        + "pg1 | TIME [7] DETAIL:  The failed archive command was: cp pg_wal/00000001000000000000NUMBER /archive/",
+    ]
+  )
+  func repetitions(template: String) throws {
+    let lines = (0..<300).map { round in
+      template.replacing("TIME", with: "2026-03-01 \(Self.clock(round)).000 UTC")
+        .replacing("NUMBER", with: String(1000 + round))
+    }
+    let folded = try Self.analysis(of: lines, RoutineFolding(allowance: 0, rounds: 20))
+    #expect(folded.events.count >= lines.count)
+    #expect(try folded.report.incidents == Self.analysis(of: lines, .none).report.incidents)
+  }
+
   @Test func tellsAFoldedLoopAsTheWholeOne() throws {
     let lines = (0..<300).flatMap { round -> [String] in
       let time = "2026-03-01 \(Self.clock(round * 10))"

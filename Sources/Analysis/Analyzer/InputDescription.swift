@@ -58,7 +58,7 @@ struct InputDescription {
     }
     if thinned.count > Self.shownOmissions {
       let rest = thinned.count - Self.shownOmissions
-      omissions.append("most lines of \(rest) more kinds are only counted, too")
+      omissions.append("most lines of \(rest) more \(rest == 1 ? "kind" : "kinds") are only counted, too")
     }
     return omissions
   }

@@ -47,8 +47,9 @@ struct EventBuffer: ~Copyable {
     loops.note(kind, of: line.source)
     if routine == .never {
       // Only the cluster's programs say in the same log when they work again.
-      let mayLoop: Bool = dispatcher.rule(of: found.slot).component.role.isOfCluster && !kind.isOfClient
-      let loop: UInt64? = mayLoop ? loops.loop(of: found, in: line.source, after: folding.rounds) : nil
+      let role: ComponentRole = dispatcher.rule(of: found.slot).component.role
+      let mayLoop: Bool = role.isOfCluster && !kind.isOfClient
+      let loop: UInt64? = mayLoop ? loops.loop(of: found, by: role, in: line.source, after: folding.rounds) : nil
       if loop == nil { counts[Int(found.slot)] &+= 1 }
       guard loop != nil || counts[Int(found.slot)] > folding.limit else { return Decision(isDisturbing: true) }
       found.series = loop ?? found.series

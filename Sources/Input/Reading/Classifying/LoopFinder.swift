@@ -5,26 +5,35 @@ import Model
 /// Its rounds differ only in their number. A loop in which the source works in between is not one: each of its rounds
 /// is an outage with a length of its own.
 struct LoopFinder {
-  /// By source, how often it has shown that it works.
-  private var recoveries: [Int] = []
-  /// By source, message and subject: the lines since the source last worked.
-  private var streaks = HashedValues<(recoveries: Int, lines: Int)>()
+  /// How often a source has shown that it works, and how often its server has been started.
+  private struct Progress {
+    var recoveries: Int = 0
+    var starts: Int = 0
+  }
+
+  private var sources: [Progress] = []
+  /// By source, message and subject: the rounds since the source last worked.
+  private var streaks = HashedValues<(atLastLine: Progress, rounds: Int)>()
 
   private static let mostStreaks: Int = 4096
 
   mutating func note(_ kind: EventKind, of source: Int) {
-    if source >= recoveries.count { recoveries += repeatElement(0, count: source + 1 - recoveries.count) }
-    if kind.showsWork { recoveries[source] += 1 }
+    if source >= sources.count { sources += repeatElement(Progress(), count: source + 1 - sources.count) }
+    if kind.showsWork { sources[source].recoveries += 1 }
+    if kind == .serverStarting || kind == .serverStartRequested { sources[source].starts += 1 }
   }
 
-  /// What the lines of the loop have in common; nil until the source has repeated the line `rounds` times.
-  mutating func loop(of found: Recognition, in source: Int, after rounds: Int) -> UInt64? {
+  /// What the lines of the loop have in common; nil until the source has repeated the line in `limit` rounds.
+  mutating func loop(of found: Recognition, by role: ComponentRole, in source: Int, after limit: Int) -> UInt64? {
     if streaks.count > Self.mostStreaks { streaks = HashedValues() }
     let key: UInt64 = Self.subject(of: found.text.bytes.span, seed: UInt64(source) << 32 | UInt64(found.slot))
-    let index: Int = streaks.index(of: key) ?? streaks.add((0, 0), for: key)
-    let lines: Int = streaks[index].recoveries == recoveries[source] ? streaks[index].lines + 1 : 1
-    streaks[index] = (recoveries[source], lines)
-    return lines > rounds ? key : nil
+    let index: Int = streaks.index(of: key) ?? streaks.add((Progress(), 0), for: key)
+    let (before, now): (Progress, Progress) = (streaks[index].atLastLine, sources[source])
+    let earlier: Int = before.recoveries == now.recoveries ? streaks[index].rounds : 0
+    // A running server, proxy or pooler repeats a message for different clients or files, which the analysis tells apart.
+    let isNewRound: Bool = role == .agent || role == .dcs || now.starts > before.starts
+    streaks[index] = (now, earlier + (isNewRound ? 1 : 0))
+    return streaks[index].rounds > limit ? key : nil
   }
 
   /// A hash without the numbers that stand alone, such as process IDs; those in names and addresses count.
