@@ -142,6 +142,20 @@ struct FoldingTests {
     #expect(try folded.report.incidents == Self.analysis(of: lines, .none).report.incidents)
   }
 
+  @Test("A pooler's client counts once for its two lines, also if its port is used again", arguments: [10, 300])
+  func rejectedClients(ports: Int) throws {
+    let lines = (0..<300).flatMap { round in
+      let time = "pooler | 2026-03-01 \(Self.clock(round)).000 UTC [1]"
+      let client = "C-0x55: shop/app@10.0.0.9:\(30000 + round % ports)"
+      let error = "no more connections allowed (max_client_conn)"
+      return [
+        "\(time) LOG \(client) closing because: \(error) (age=0s)", "\(time) WARNING \(client) pooler error: \(error)",
+      ]
+    }
+    let report = try Self.analysis(of: lines, RoutineFolding(allowance: 0, rounds: 20)).report
+    #expect(String(describing: report.incidents).contains("rejected 300 clients"))
+  }
+
   @Test func tellsAFoldedLoopAsTheWholeOne() throws {
     let lines = (0..<300).flatMap { round -> [String] in
       let time = "2026-03-01 \(Self.clock(round * 10))"

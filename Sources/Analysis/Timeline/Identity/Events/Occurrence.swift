@@ -1,3 +1,4 @@
+import Algorithms
 public import Model
 
 /// An event with its instant and the member on whose node it happened.
@@ -96,8 +97,14 @@ extension [Occurrence] {
   /// Includes the similar lines that were folded into these.
   var lineCount: Int { reduce(count) { $0 + ($1.folded?.count ?? 0) } }
 
-  /// The number of clients behind lines of a pooler: PgBouncer logs each client twice.
-  public var clients: Int { Set(map { $0[.peer] ?? "\($0.index)" }).count }
+  /// The number of clients behind lines of a pooler: PgBouncer logs each client twice, at the same moment.
+  ///
+  /// An address that returns later is another client's, because ports are used again.
+  public var clients: Int {
+    Dictionary(grouping: self) { $0[.peer] ?? "\($0.index)" }.values.reduce(0) { total, lines in
+      total + lines.chunked { $1.at <= $0.at + Slack.stamp }.count
+    }
+  }
 
   /// The first and the last line, or the only one.
   public var ends: [Occurrence] { count > 2 ? [self[0], self[count - 1]] : self }
