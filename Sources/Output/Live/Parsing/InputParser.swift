@@ -13,19 +13,16 @@ struct InputParser: ~Copyable {
   private var classifier: Classifier?
   let identity: InputIdentity
   let catalogue: ParserCatalogue
-  let folding: RoutineFolding
 
-  init(identity: InputIdentity, catalogue: ParserCatalogue, folding: RoutineFolding) {
-    self.folding = folding
+  init(identity: InputIdentity, catalogue: ParserCatalogue) {
     self.identity = identity
     self.catalogue = catalogue
     scanner = InputScanner(input: identity)
-    classifier = Classifier(catalogue: catalogue, folding: folding)
+    classifier = Classifier(catalogue: catalogue)
   }
 
   /// Frees memory after the log was deleted; feeding more bytes resumes parsing.
   mutating func suspend() {
-    catchUp()
     classifier = nil
     scanner = InputScanner(input: identity)
   }
@@ -33,7 +30,7 @@ struct InputParser: ~Copyable {
   mutating func dropClockReadings() { classified.readings = [] }
 
   private mutating func classify(_ batch: borrowing LineBatch) {
-    if classifier == nil { classifier = Classifier(catalogue: catalogue, folding: folding) }
+    if classifier == nil { classifier = Classifier(catalogue: catalogue) }
     classifier?.consume(batch, into: &classified)
   }
 
@@ -47,9 +44,6 @@ struct InputParser: ~Copyable {
   mutating func flush() {
     if let batch = scanner.flush(into: &table) { classify(batch) }
   }
-
-  /// Gives the routine lines that were held back while a backlog was read.
-  mutating func catchUp() { classifier?.flush(into: &classified) }
 
   /// Ends a file; line numbers begin at 1 again.
   mutating func endFile() {
