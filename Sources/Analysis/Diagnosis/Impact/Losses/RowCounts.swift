@@ -68,11 +68,9 @@ struct RowCounts {
     guard let lastGood = outage.lastGood, let firstGood = outage.firstGood else { return nil }
     let (earlier, later) = (reads.before(index: lastGood.index), reads.after(index: firstGood.index))
     guard let before = earlier.last, let rowsBefore = before.integer(.total), areOwn(earlier.suffix(6)),
-      let after = later.first, let rowsAfter = after.integer(.total), areOwn(later.prefix(6))
+      let after = later.first, let rowsAfter = after.integer(.total), areOwn(later.prefix(6)),
+      let confirmed = writes(between: before, and: after)
     else { return nil }
-    let confirmed = facts.tracks.clients.writesSucceeded.after(index: before.index).before(index: after.index).count {
-      !facts.tracks.clients.isWithoutParser($0)
-    }
     let missing = rowsBefore + confirmed - rowsAfter
     // More rows than this client wrote: others write too, and the counts prove nothing.
     return missing >= 0 ? (missing, [before, after]) : nil
@@ -83,8 +81,24 @@ struct RowCounts {
     reads.count >= 2
       && reads.adjacentPairs().allSatisfy { earlier, later in
         guard let before = earlier.integer(.total), let after = later.integer(.total) else { return false }
-        let written = facts.tracks.clients.writesSucceeded.after(index: earlier.index).before(index: later.index)
-        return after - before == written.count { !facts.tracks.clients.isWithoutParser($0) }
+        return after - before == writes(between: earlier, and: later)
       }
   }
+
+  /// The number of confirmed writes, with those that were folded; nil if a folded run reaches across either read.
+  private func writes(between earlier: Occurrence, and later: Occurrence) -> Int? {
+    let clients: ClientHistory = facts.tracks.clients
+    let following: ArraySlice<Occurrence> = clients.writesSucceeded.after(index: earlier.index)
+    let written: [Occurrence] = following.before(index: later.index).filter { !clients.isWithoutParser($0) }
+    let next: Occurrence? = following.after(index: later.index).prefix(Self.mostWriters).first {
+      !clients.isWithoutParser($0)
+    }
+    func reaches(_ write: Occurrence?, before read: Occurrence) -> Bool {
+      write?.foldedTime.map { $0.lowerBound <= read.latest } ?? false
+    }
+    return reaches(written.first, before: earlier) || reaches(next, before: later) ? nil : written.lineCount
+  }
+
+  /// Limits the search for the monitor's next write among those of other clients.
+  private static let mostWriters: Int = 64
 }

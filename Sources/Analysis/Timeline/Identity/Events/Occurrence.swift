@@ -53,7 +53,7 @@ public struct Occurrence: Hashable, Sendable {
     kind == .replicationSlotChanged ? reason == .missing && event.level == .fatal : reason == .noHistory
   }
   /// The time from the first of the lines that were folded into this one up to this line.
-  var foldedTime: Range<Instant>? {
+  package var foldedTime: Range<Instant>? {
     folded.map { Instant(milliseconds: at.milliseconds - max(0, $0.milliseconds))..<at }
   }
   /// Similar lines just before this one that were folded into it.
@@ -95,15 +95,16 @@ final class OccurrenceLog: Sendable {
 
 extension [Occurrence] {
   /// Includes the similar lines that were folded into these.
-  var lineCount: Int { reduce(count) { $0 + ($1.folded?.count ?? 0) } }
+  package var lineCount: Int { reduce(count) { $0 + ($1.folded?.count ?? 0) } }
 
   /// The number of clients behind lines of a pooler: PgBouncer logs each client twice, at the same moment.
   ///
   /// An address that returns later is another client's, because ports are used again.
   public var clients: Int {
-    Dictionary(grouping: self) { $0[.peer] ?? "\($0.index)" }.values.reduce(0) { total, lines in
+    let kept: Int = Dictionary(grouping: self) { $0[.peer] ?? "\($0.index)" }.values.reduce(0) { total, lines in
       total + lines.chunked { $1.at <= $0.at + Slack.stamp }.count
     }
+    return kept + (lineCount - count) / 2
   }
 
   /// The first and the last line, or the only one.
