@@ -8,6 +8,9 @@ enum LongLog {
     return [second / 3600, second / 60 % 60, second % 60].map { String(format: "%02d", $0) }.joined(separator: ":")
   }
 
+  /// By so many the monitor's table grows from one failover to the next.
+  private static let rowsOfRound = 1016
+
   /// The recorded failover in the fourth minutes, to its end, with a client that writes until the next one; every other
   /// time pg1 takes over from pg2.
   static func failover(number: Int) throws -> String {
@@ -18,6 +21,7 @@ enum LongLog {
     let recorded = String(decoding: try Log.bytes(Log.failover), as: UTF8.self)
       .replacing("| [21:", with: "| [2025-08-10 21:")
       .replacing("21:57:", with: clock(start).prefix(6)).replacing("21:58:", with: clock(start + 60).prefix(6))
+      .replacing(/(Total records=)(\d+)/) { "\($0.1)\((Int($0.2) ?? 0) + number * rowsOfRound)" }
     let agent = "INFO: no action. I am (pg1), a secondary, and following a leader (pg2)"
     let stream = "started streaming WAL from primary at 0/4000000 on timeline 3"
     func calmRound(at second: Int) -> String {

@@ -81,6 +81,13 @@ public struct Classifier: ~Copyable {
     finishBatch(Array(tallies.indices))
   }
 
+  /// Turns the buffered routine lines into events, for a live log that pauses.
+  public mutating func flush(into output: inout Classified) {
+    swap(&events.output, &output)
+    defer { swap(&events.output, &output) }
+    flushBuffered()
+  }
+
   /// Resets the sampling steps and message counts after a compaction.
   public mutating func restart() { events.restart() }
 

@@ -22,6 +22,8 @@ public struct RoutineFolding: Hashable, Sendable {
   public static let inOrder = RoutineFolding()
   /// For several logs, or one that is filtered by time.
   public static let outOfOrder = RoutineFolding(allowance: 10_000, readings: nil)
+  /// For a log that is being written, whose buffers are flushed whenever it pauses.
+  public static let live = RoutineFolding(readings: nil)
   public static let none = RoutineFolding(allowance: .max, readings: nil, limit: .max, rounds: .max)
 
   /// For one of several logs that are read apart.

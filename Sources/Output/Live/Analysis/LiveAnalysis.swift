@@ -78,7 +78,8 @@ public struct LiveAnalysis: ~Copyable {
 
   /// Adds those of all inputs that are new; the order must be that in which `analyze` would read them.
   public mutating func addInputs(from identities: [InputIdentity]) {
-    inputs += identities.dropFirst(inputs.count).map { LiveInput(identity: $0, catalogue: catalogue) }
+    let folding: RoutineFolding = options.tellsAllEvents ? .none : .live
+    inputs += identities.dropFirst(inputs.count).map { LiveInput(identity: $0, catalogue: catalogue, folding: folding) }
   }
 
   /// Adds the next bytes of an input, which may end inside a line, and returns the events in them.

@@ -4,6 +4,8 @@ public struct LiveOptions: Sendable {
   public var analysis: AnalysisOptions
   /// Whether events and reports keep passwords and the literals in SQL statements.
   public var showsSecrets = false
+  /// Whether the routine lines of a backlog are events, too; otherwise most are only counted.
+  public var tellsAllEvents: Bool = false
   /// Minimum seconds between the starts of two passes.
   public var interval = 0.1
   /// The pause after a pass as a multiple of its duration: with 3, passes use at most a quarter of the time.

@@ -13,16 +13,19 @@ struct InputParser: ~Copyable {
   private var classifier: Classifier?
   let identity: InputIdentity
   let catalogue: ParserCatalogue
+  let folding: RoutineFolding
 
-  init(identity: InputIdentity, catalogue: ParserCatalogue) {
+  init(identity: InputIdentity, catalogue: ParserCatalogue, folding: RoutineFolding) {
+    self.folding = folding
     self.identity = identity
     self.catalogue = catalogue
     scanner = InputScanner(input: identity)
-    classifier = Classifier(catalogue: catalogue)
+    classifier = Classifier(catalogue: catalogue, folding: folding)
   }
 
   /// Frees memory after the log was deleted; feeding more bytes resumes parsing.
   mutating func suspend() {
+    catchUp()
     classifier = nil
     scanner = InputScanner(input: identity)
   }
@@ -30,7 +33,7 @@ struct InputParser: ~Copyable {
   mutating func dropClockReadings() { classified.readings = [] }
 
   private mutating func classify(_ batch: borrowing LineBatch) {
-    if classifier == nil { classifier = Classifier(catalogue: catalogue) }
+    if classifier == nil { classifier = Classifier(catalogue: catalogue, folding: folding) }
     classifier?.consume(batch, into: &classified)
   }
 
@@ -44,6 +47,9 @@ struct InputParser: ~Copyable {
   mutating func flush() {
     if let batch = scanner.flush(into: &table) { classify(batch) }
   }
+
+  /// Gives the routine lines that were held back while a backlog was read.
+  mutating func catchUp() { classifier?.flush(into: &classified) }
 
   /// Ends a file; line numbers begin at 1 again.
   mutating func endFile() {

@@ -23,13 +23,16 @@ final class LiveInput {
   /// Nil unless the log was deleted.
   private var suspendedAt: Instant?
 
+  /// So many bytes at once are old lines, whose routine is folded; a pipe holds twice as many.
+  private static let leastBacklog: Int = 32 * 1024
+
   struct ReportedTime {
     var at: Instant
     var revision = 0
   }
 
-  init(identity: InputIdentity, catalogue: ParserCatalogue) {
-    parser = InputParser(identity: identity, catalogue: catalogue)
+  init(identity: InputIdentity, catalogue: ParserCatalogue, folding: RoutineFolding) {
+    parser = InputParser(identity: identity, catalogue: catalogue, folding: folding)
   }
 
   // MARK: Input
@@ -38,15 +41,17 @@ final class LiveInput {
     bytes += new.count
     suspendedAt = nil
     parser.feed(new)
+    if new.count < Self.leastBacklog { parser.catchUp() }
     guard isPreview else { return }
     if preview == nil { firstBytes += new } else { preview?.feed(new) }
     endPreview()
   }
 
   func pause() {
+    parser.catchUp()
     guard isPreview else { return }
     if preview == nil {
-      preview = InputParser(identity: parser.identity, catalogue: parser.catalogue)
+      preview = InputParser(identity: parser.identity, catalogue: parser.catalogue, folding: .none)
       preview?.feed(firstBytes)
       firstBytes = []
     }

@@ -87,7 +87,7 @@ public struct LiveState: Sendable {
   }
 
   mutating func note(_ event: LiveEvent) {
-    events += 1
+    events += 1 + (event.event.folded?.count ?? 0)
     recent.append(event)
     if recent.count >= Self.recentLimit * 2 { recent.removeFirst(recent.count - Self.recentLimit) }
   }

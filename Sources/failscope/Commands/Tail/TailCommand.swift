@@ -227,6 +227,7 @@ struct TailCommand: ParsableCommand {
     }
     var options = LiveOptions(analysis: analysis)
     options.showsSecrets = output.showSecrets
+    options.tellsAllEvents = output.shownEvents == .all
     return options
   }
 }

@@ -26,7 +26,7 @@ struct TailOutput {
     isSummary = options.format == .summary
     isColored = Display.standardOutput.isColored(options.color)
     isASCII = options.ascii
-    events = options.events ?? (isJSON ? .all : .notable)
+    events = options.shownEvents
     screen =
       System.canRedraw(System.standardOutput) && (options.format ?? .screen) == .screen
       ? TerminalScreen(isColored: isColored, isASCII: isASCII, reportPath: options.report) : nil
@@ -129,4 +129,8 @@ struct TailOutput {
       "plan": try JSONValue(encoding: state.report?.steps ?? []),
     ]
   }
+}
+
+extension TailOutputOptions {
+  var shownEvents: EventChoice { events ?? (format == .ndjson ? .all : .notable) }
 }
