@@ -11,6 +11,13 @@ struct Backend: Sendable {
   /// A request that it has answered.
   var httpRequest: Event?
   var placing: Placing = .unplaced
+  /// Whether a line counts more servers than the one that it is about.
+  private var countsOthers: Bool = false
+
+  init(proxy: SourceID, name: String) { (self.proxy, self.name) = (proxy, name) }
+
+  /// Nil also if the backend has more servers than the log names.
+  var onlyServer: String? { countsOthers ? nil : servers.only }
 
   /// The backends that lines name, in the order of their proxies and names.
   static func all(in site: SiteLines) -> [Backend] {
@@ -33,7 +40,10 @@ struct Backend: Sendable {
 
   private mutating func add(_ line: TimedEvent, naming newServer: String?) {
     if let newServer, servers.count < MemberDirectory.most { servers.append(newServer) }
-    if line.event.isChangeOfBackend { checks.append(line) }
+    if line.event.isChangeOfBackend {
+      checks.append(line)
+      if line.event.fields.integer(.active) ?? 0 > (line.event.kind == .proxyServerUp ? 1 : 0) { countsOthers = true }
+    }
     guard httpRequest == nil, line.event.kind == .proxySessionEnded else { return }
     if line.event.fields.integer(.code).map((200..<400).contains) == true { httpRequest = line.event }
   }

@@ -137,12 +137,8 @@ struct ParallelWays {
     topology.backends.filter { topology.entrances.id(of: $0.proxy, as: .proxy) == id }
   }
 
-  /// A line that counts further servers shows that the backend has more than the log names.
   private func onlyMember(of backend: Backend) -> String? {
-    guard let server = backend.servers.only,
-      backend.checks.allSatisfy({ $0.event.fields.integer(.active) ?? 0 <= ($0.event.kind == .proxyServerUp ? 1 : 0) })
-    else { return nil }
-    return log.directory.canonical("\(backend.name)/\(server)")
+    backend.onlyServer.flatMap { log.directory.canonical("\(backend.name)/\($0)") }
   }
 
   private func terms(of member: String) -> [Window] {

@@ -62,8 +62,9 @@ extension Event {
 extension ProxyHistory {
   /// Whether all that a proxy has logged of a backend before a line is a first round of checks, which no server passed.
   func followsFailedFirstRound(_ line: Occurrence) -> Bool {
-    let earlier = transitions.prefix { $0.by.index < line.index }.filter { $0.backend == line[.backend] }
-    guard let first = earlier.first, let last = earlier.last, !earlier.contains(where: \.isUp) else { return false }
+    let backend: String? = line[.backend]
+    let earlier = transitions.lazy.prefix { $0.by.index < line.index }.filter { $0.backend == backend }
+    guard !earlier.contains(where: \.isUp), let first = earlier.first, let last = earlier.last else { return false }
     let tookSeveralForUp = (first.by.integer(.active) ?? 0) > 0
     let isOneRound = !last.by.hasTime || last.at <= first.at + Slack.report
     return tookSeveralForUp && last.by.integer(.active) == 0 && isOneRound
