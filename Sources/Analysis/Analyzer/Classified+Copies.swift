@@ -50,13 +50,19 @@ extension Classified {
     }
     let logs = Dictionary(grouping: records) { events[$0].source }
     guard logs.count > 1 else { return [:] }
-    // A copy begins with a line of another log, so most logs need no comparison of all their lines.
-    let beginnings = Set(logs.values.map { RecordStart(events[$0[0]]) })
-    let times = Set(beginnings.map(\.time))
-    let repeated = records.count {
-      times.contains(events[$0].stamp?.milliseconds) && beginnings.contains(RecordStart(events[$0]))
+    // A copy begins with lines of another log, so most logs need no comparison of all their lines.
+    let starts: [Set<RecordStart>] = logs.values.map {
+      Set($0.prefix(Self.fewestCopies).map { RecordStart(events[$0]) })
     }
-    guard repeated > beginnings.count else { return [:] }
+    let beginnings = Set(starts.joined())
+    let times = Set(beginnings.map(\.time))
+    let repeated: [RecordStart: [Int]] = Dictionary(
+      grouping: records.filter { times.contains(events[$0].stamp?.milliseconds) }
+    ) { RecordStart(events[$0]) }
+    let mayBeCopied: Bool = starts.contains { start in
+      start.allSatisfy { Set(repeated[$0, default: []].map { events[$0].source }).count > 1 }
+    }
+    guard mayBeCopied else { return [:] }
     var holders: [RecordStart: Set<SourceID>] = [:]
     for place in records { holders[RecordStart(events[place]), default: []].insert(events[place].source) }
     return logs.compactMapValues { places in
