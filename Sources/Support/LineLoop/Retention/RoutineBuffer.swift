@@ -3,7 +3,9 @@ struct RoutineBuffer: Sendable {
   struct Line: Sendable {
     var reading = LineReading()
     var head: Int32 = 0
+    /// Empty if the line is too long for it, as records in JSON often are.
     var text = ShortText<384>()
+    var longText: [UInt8] = []
   }
 
   let source: Int32
@@ -25,7 +27,7 @@ struct RoutineBuffer: Sendable {
   private var folded: Int = 0
   private var foldedFrom: Int64 = 0
 
-  static var longestLine: Int { 384 }
+  static var longestLine: Int { 1024 }
   private static var mostLines: Int { 256 }
   /// A clock that stands still never leaves the window after a disturbance.
   private static var mostNearLines: Int { 10_000 }
@@ -60,7 +62,15 @@ struct RoutineBuffer: Sendable {
   @inline(__always)
   private static func store(_ text: Span<UInt8>, head: Int32, _ reading: LineReading, in line: inout Line) {
     (line.reading, line.head) = (reading, head)
+    guard text.count <= line.text.bytes.count else { return store(long: text, in: &line) }
     line.text.assign(text)
+  }
+
+  @inline(never)
+  private static func store(long text: Span<UInt8>, in line: inout Line) {
+    line.text.count = 0
+    line.longText.removeAll(keepingCapacity: true)
+    text.append(0..<text.count, to: &line.longText)
   }
 
   /// Accounts for a line that was not buffered; true if it is a disturbance.
@@ -90,7 +100,7 @@ struct RoutineBuffer: Sendable {
   mutating func moveLines(to lines: inout [BufferedLine]) {
     for index in 0..<pending.count {
       let line: Line = pending.items[pending.place(of: index)]
-      var text: [UInt8] = []
+      var text: [UInt8] = line.text.count == 0 ? line.longText : []
       line.text.bytes.span.append(0..<line.text.count, to: &text)
       let folded: EvictedLines? = takeFolded(until: line.reading.milliseconds)
       lines.append(BufferedLine(text: text, head: Int(line.head), slot: slot, reading: line.reading, folded: folded))
