@@ -103,7 +103,7 @@ struct FoldingTests {
   }
 
   @Test(
-    "The rounds of a loop are counted exactly, and folded unless the server works in between",
+    "The rounds of a loop are counted exactly, and folded unless the server is restarted with success",
     arguments: [false, true]
   )
   func loops(works: Bool) throws {
@@ -154,6 +154,74 @@ struct FoldingTests {
     }
     let report = try Self.analysis(of: lines, RoutineFolding(allowance: 0, rounds: 20)).report
     #expect(String(describing: report.incidents).contains("rejected 300 clients"))
+    let flood = try Self.analysis(of: lines, RoutineFolding(allowance: 0, limit: 50)).report
+    #expect(String(describing: flood.incidents).contains("rejected 300 clients"))
+  }
+
+  private static let crash = [
+    "pg1 | TIME:03.000 UTC [9] LOG:  server process (PID 77) was terminated by signal 11: Segmentation fault",
+    "pg1 | TIME:03.001 UTC [9] LOG:  terminating any other active server processes",
+    "pg1 | TIME:03.200 UTC [9] LOG:  all server processes terminated; reinitializing",
+    "pg1 | TIME:03.300 UTC [78] LOG:  database system was not properly shut down; automatic recovery in progress",
+    "pg1 | TIME:03.400 UTC [78] LOG:  redo starts at 0/LSN",
+    "pg1 | TIME:03.500 UTC [79] FATAL:  the database system is in recovery mode",
+    "pg1 | TIME:0END.000 UTC [9] LOG:  database system is ready to accept connections",
+  ]
+  private static let flap = [
+    "lb | TIME:01.000+00:00 lb haproxy[8]: Health check for server primary/pg1 failed, reason: Layer7 timeout, "
+      + "check duration: 3002ms, status: 1/2 UP.",
+    "lb | TIME:03.000+00:00 lb haproxy[8]: Server primary/pg1 is DOWN, reason: Layer7 timeout, check duration: 3002ms. "
+      + "0 active and 0 backup servers left. 0 sessions active, 0 requeued, 0 remaining in queue.",
+    "lb | TIME:0END.000+00:00 lb haproxy[8]: Server primary/pg1 is UP, reason: Layer7 check passed, code: 200, "
+      + "check duration: 2ms. 1 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.",
+  ].map { $0.replacing("TIME", with: "DAYTMINUTE") }
+
+  @Test("Each round of a loop with recoveries keeps its own downtime", arguments: [crash, flap])
+  func relapses(round template: [String]) throws {
+    let lines = (0..<200).flatMap { round -> [String] in
+      let minute = String(Self.clock(round * 60).prefix(5))
+      let beats = (1..<6).map { "pg1 | TIME:\($0)0,000 INFO: no action. I am (pg1), the leader with the lock" }
+      return (["pg1 | TIME:00,000 INFO: no action. I am (pg1), the leader with the lock"] + template + beats).map {
+        $0.replacing("TIME", with: "DAY MINUTE").replacing("DAY", with: "2026-03-01")
+          .replacing("MINUTE", with: minute).replacing("END", with: String(5 + round * 7 % 5))
+          .replacing("LSN", with: String(0xA0000 + round * 4096, radix: 16, uppercase: true))
+      }
+    }
+    let folded = try Self.analysis(of: lines, RoutineFolding(allowance: 0, rounds: 20))
+    let whole = try Self.analysis(of: lines, .none)
+    #expect(folded.events.count * 2 < whole.events.count)
+    #expect(folded.report.input.eventCount == whole.report.input.eventCount)
+    #expect(whole.report.incidents.flatMap(\.impact.writeOutages).count == 200)
+    #expect(folded.report.incidents.map(\.impact.writeOutages) == whole.report.incidents.map(\.impact.writeOutages))
+    #expect(folded.report.incidents.map(\.title) == whole.report.incidents.map(\.title))
+    #expect(folded.report.verdict == whole.report.verdict)
+  }
+
+  @Test("A routine line is folded whatever its length", arguments: [0, 400, 900])
+  func longLines(padding: Int) throws {
+    let lines = (0..<2000).map { second in
+      "2026-03-01 \(Self.clock(second)).000 UTC [9] LOG:  duration: 1.000 ms  statement: INSERT INTO t VALUES ('"
+        + String(repeating: "x", count: second.isMultiple(of: 3) ? 0 : padding) + "')"
+    }
+    let folded = try Self.analysis(of: lines, RoutineFolding(allowance: 0))
+    let whole = try Self.analysis(of: lines, .none)
+    #expect(folded.events.count < 200 && whole.events.count == lines.count)
+    #expect(folded.events.allSatisfy { $0.event.text == whole.events[$0.event.line - 1].event.text })
+  }
+
+  @Test func countsFoldedWritesBetweenTwoRowCounts() throws {
+    func round(_ second: Int, rows: Int? = nil) -> [String] {
+      let time = "monitor | [2026-03-01 \(Self.clock(second))]"
+      return ["\(time) WRITE: ID=\(second), Data='x'"]
+        + (rows.map { ["\(time) READ: Total records=\($0), Latest: ID=\(second), Data='x'"] } ?? [])
+    }
+    let outage = (600..<610).map { "monitor | [2026-03-01 \(Self.clock($0))] WRITE ERROR: connection refused" }
+    let lines =
+      (0..<600).flatMap { round($0, rows: $0 < 4 ? $0 + 1 : nil) } + outage
+      + (610..<620).flatMap { round($0, rows: $0 - 509) }
+    let whole = try Self.analysis(of: lines, .none).report.incidents.map(\.impact.lostWrites.lower)
+    #expect(whole == [500])
+    #expect(try Self.analysis(of: lines, Self.tight).report.incidents.map(\.impact.lostWrites.lower) == whole)
   }
 
   @Test func tellsAFoldedLoopAsTheWholeOne() throws {

@@ -49,10 +49,15 @@ struct EventBuffer: ~Copyable {
       // Only the cluster's programs say in the same log when they work again.
       let role: ComponentRole = dispatcher.rule(of: found.slot).component.role
       let mayLoop: Bool = role.isOfCluster && !kind.isOfClient
-      let loop: UInt64? = mayLoop ? loops.loop(of: found, by: role, in: line.source, after: folding.rounds) : nil
-      if loop == nil { counts[Int(found.slot)] &+= 1 }
-      guard loop != nil || counts[Int(found.slot)] > folding.limit else { return Decision(isDisturbing: true) }
-      found.series = loop ?? found.series
+      let inLoop: LoopFinder.Role? =
+        mayLoop ? loops.role(of: found, kind, by: role, in: line.source, after: folding.rounds) : nil
+      switch inLoop {
+      case .failure(let key): found.series = key
+      case .step: break
+      case .bound, nil:
+        counts[Int(found.slot)] &+= 1
+        guard counts[Int(found.slot)] > folding.limit else { return Decision(isDisturbing: inLoop == nil) }
+      }
       // A client's errors end when they pause, so both ends of each pause in a flood of them are kept.
       if kind.isClientFailure { routine = .rhythmic }
     }

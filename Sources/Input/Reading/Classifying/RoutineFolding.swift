@@ -12,7 +12,7 @@ public struct RoutineFolding: Hashable, Sendable {
   var readings: Int? = 1024
   /// From so many events on, a message counts as routine.
   var limit = 10_000
-  /// The same for a line that a source repeats without working in between.
+  /// The same for the rounds of a loop.
   var rounds: Int = 500
   /// The lines around these are kept, as they show the cluster's state at both ends of a chosen period.
   public var since: Instant?
