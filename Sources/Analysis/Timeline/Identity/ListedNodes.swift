@@ -17,8 +17,15 @@ struct ListedNodes {
       guard let log = owner(event), logs.contains(log) else { continue }
       facts[log, default: Facts()].add(event)
     }
+    for member in listed.keys where !logs.contains(member) {
+      // Compose puts the project's name before that of a service, and `-1` after it.
+      let containers: Set<String> = logs.filter { log in
+        listed[log] == nil && (log.isContainer(ofSource: member) || log.isContainer(ofSource: member + "-1"))
+      }
+      if let log = containers.only, member.count > memberOfLog[log]?.count ?? 0 { memberOfLog[log] = member }
+    }
     // A name in the listing needs no guess.
-    guard listed.keys.allSatisfy({ !logs.contains($0) }) else { return }
+    guard memberOfLog.isEmpty, listed.keys.allSatisfy({ !logs.contains($0) }) else { return }
     var rest = listed
     func match(_ fits: (Facts) -> Bool, _ isMeant: (Event) -> Bool) {
       guard let log = facts.filter({ memberOfLog[$0.key] == nil && fits($0.value) }).only?.key,
