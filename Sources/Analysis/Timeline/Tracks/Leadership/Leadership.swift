@@ -32,12 +32,14 @@ extension LeadWitnesses {
   fileprivate func predecessor(of terms: [LeaderTerm]) -> (member: String, first: LeaderTerm?)? {
     // Patroni's standbys compare their WAL positions only while the lock is free.
     let bid = Sign(.candidateRefused, .candidatePeerAnswered, .candidatePeerUnreachable) { line in
-      line.reason != .waiting && line.member.map { !hasStarted($0, before: line) } == true
+      line.reason != .waiting && !followsRequest(line) && line.member.map { !hasStarted($0, before: line) } == true
     }
     let race = occurrences.first(bid, member: nil, in: terms.first.map { .upTo($0.began?.at ?? $0.from) })
     guard var first = terms.first else { return race.map { (former(before: $0), nil) } }
     let sign = (first.began == nil ? nil : race) ?? takeover(in: first, until: terms.dropFirst().first?.from)
-    let guess = sign.map(former).flatMap { $0 == Unnamed.formerPrimary ? droppedServer(before: first) ?? $0 : $0 }
+    let guess = sign.map(former).flatMap {
+      $0 == Unnamed.formerPrimary ? droppedServer(before: first) ?? lostPeer(in: race, wonBy: first.member) ?? $0 : $0
+    }
     guard let member = Unnamed.name(guess) ?? lateRevealedLeader(besides: terms) ?? guess, member != first.member else {
       return nil
     }
@@ -121,6 +123,23 @@ extension LeadWitnesses {
   private func mayBeRestartedPrimary(before line: Occurrence) -> Bool {
     guard let member = line.member, !hasReplicated(member, before: line) else { return false }
     return occurrences.contains(.serverStartRequested, member: member, in: .upTo(line.at))
+  }
+
+  /// The only member besides the winner and the candidate, if it did not answer the candidate.
+  ///
+  /// A candidate asks every member whose key is in the DCS, so that member was alive when the lock was last renewed.
+  private func lostPeer(in race: Occurrence?, wonBy winner: String) -> String? {
+    guard let race, let peer = directory.members.filter({ $0 != winner && $0 != race.member }).only else { return nil }
+    let round = Window(from: race.at, to: race.at + LeadWitnesses.race)
+    let isLost: Bool = occurrences.of(.candidatePeerUnreachable, member: race.member, in: round).contains {
+      $0[.member].flatMap(directory.canonical) == peer
+    }
+    return isLost ? peer : nil
+  }
+
+  /// Patroni also queries the other members when it receives a request for a switchover.
+  private func followsRequest(_ line: Occurrence) -> Bool {
+    occurrences.contains(.operatorRequested, member: line.member, in: Window(from: line.at - Slack.step, to: line.at))
   }
 
   /// The server that a proxy marks DOWN in its write backend after another member took the lock.
