@@ -89,7 +89,7 @@ struct SchemaWalk {
     "verdict.asked", "verdict.state", "verdict.presumption", "incident.other_outages", "lost_writes.scope",
     "incident.key", "verdict.clusters", "remedy.brief", "lost_writes.of_logged_clients", "lost_writes.wal",
     "incident.interim_leaders", "incident.risk", "notable.noise", "wal.whole_transactions", "wal.counted_at",
-    "lost_writes.why",
+    "lost_writes.why", "incident.planned_stop",
     "verdict.parts", "root_cause.conclusion", "root_cause.presumed", "coverage.command", "coverage.lacks",
     "schema.timeline_outside_incidents", "finding.over", "schema.undated_incidents", "evidence.path",
     "incident.last_replayed_lsn", "timeline_entry.count", "timeline_entry.deciding", "cluster.parts",

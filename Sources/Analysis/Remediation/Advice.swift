@@ -116,12 +116,14 @@ extension Advice {
     // `check` reports no WAL of a member that has none beyond the fork.
     let hasNothingOfItsOwn: Bool =
       incident.isLossRuledOut || member.hasNeverWritten || context.isAsked && member.wal == nil
+    // The plan starts a leader that was stopped cleanly, and a rebuild waits until it runs.
+    let mayLeaderServe: Bool = context.mayLeaderBeWell || self.incident.isPlannedStop && context.leader != nil
     return RepairState(
       codes: codes(about: member.name),
       condition: member.condition,
       isLeader: isLeader,
       isLeaderHealthy: context.isLeaderHealthy,
-      isLeaderReported: context.isLeaderReported || context.mayLeaderBeWell && member.cannotFollow,
+      isLeaderReported: context.isLeaderReported || mayLeaderServe && member.cannotFollow,
       lostWrites: incident.lostWrites,
       isPaused: context.isPaused,
       isHealed: !concerned.contains(member),

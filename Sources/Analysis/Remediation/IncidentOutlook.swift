@@ -19,6 +19,7 @@ struct IncidentOutlook: Hashable, Sendable {
   var newPrimary: String?
   /// Those that led between the old and the new primary.
   var interimLeaders: [String] = []
+  var isPlannedStop: Bool = false
   /// Members that failed in the incident, in that order.
   var lostMembers: [String] = []
   /// Those of them that recovered before the log ended.
@@ -80,6 +81,7 @@ extension IncidentOutlook {
       oldPrimary: facts.oldPrimary,
       newPrimary: facts.newPrimary,
       interimLeaders: incident.interimNames,
+      isPlannedStop: incident.isPlannedStop == true,
       lostMembers: Self.lostMembers(facts),
       healedMembers: Set(facts.log.directory.members.filter { incident.status == .resolved || facts.isBack($0) }),
       isSplitHarmless: findings.first { $0.code == .timelineSplit }?.severity == .info,

@@ -7,6 +7,8 @@ public struct Incident: Codable, Hashable, Sendable {
   /// Nil unless the kind is `lastingTrouble`.
   public var risk: Risk?
   public var status: IncidentStatus
+  /// True if it is open only because programs were stopped cleanly and not started again; nil otherwise.
+  public var isPlannedStop: Bool?
   public var severity: Severity
   /// Fit for a ticket's title.
   public var title: String
@@ -117,6 +119,7 @@ public struct Incident: Codable, Hashable, Sendable {
 
   private enum CodingKeys: String, CodingKey {
     case id, key, kind, risk, status, severity, title
+    case isPlannedStop = "planned_stop"
     case shortTitle = "short_title"
     case summary
     case startedAt = "started_at"

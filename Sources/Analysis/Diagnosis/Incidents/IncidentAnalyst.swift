@@ -83,6 +83,7 @@ struct IncidentAnalyst: Sendable {
     if facts.isOnProbation, sequel?.end == nil {
       (incident.status, incident.endedAt, incident.duration) = (.degraded, nil, nil)
     }
+    if facts.isPlannedStop, incident.status != .resolved { incident.isPlannedStop = true }
     incident.otherOutages = accounts.others.isEmpty ? nil : accounts.others
     let interim = facts.draft.changes.dropLast().map {
       InterimLeader(member: Unnamed.name($0.newPrimary), from: $0.acquiredAt)

@@ -98,6 +98,14 @@ public final class IncidentFacts: Sendable, ReadsObservations {
   /// Whether only the expected return of its trouble keeps it open.
   var isOnProbation: Bool { status == .resolved && draft.probation != nil }
 
+  /// Whether all that keeps it open is a clean stop.
+  var isPlannedStop: Bool {
+    guard status != .resolved, change == nil else { return false }
+    if let stop = draft.stackStop { return conditions.isPlannedStop(stop) }
+    let open: [Disturbance] = draft.disturbances.filter { $0.isTrigger && $0.window.to == nil }
+    return !open.isEmpty && open.allSatisfy(conditions.isPlannedStop)
+  }
+
   /// Whether there are client lines for this time.
   var hasClients: Bool { tracks.clients.hasLines(in: window) }
 

@@ -34,7 +34,7 @@ struct StackStopFinder {
   }
 
   private static let stopKinds: [EventKind] = [.serverShutdownRequested, .agentStopping, .runtimeExited]
-  fileprivate static let startKinds: [EventKind] = [
+  static let startKinds: [EventKind] = [
     .agentStarted, .agentServerDown, .serverStartRequested, .serverStarting,
   ]
 

@@ -172,6 +172,7 @@ private let contract = """
     status IncidentStatus
     severity Severity
     title text
+    planned_stop flag?+: True if it is open only because programs were stopped cleanly and not started again
     short_title text?+: The title without the outage
     summary text
     started_at instant?
