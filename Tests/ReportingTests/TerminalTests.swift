@@ -273,7 +273,7 @@ struct TerminalTests {
     #expect(Answers.clients(of: report.incidents[0], in: report).contains("not known whether writes failed"))
   }
 
-  @Test("The newest incident is described, and lost writes stay in a short table, but not in a later headline")
+  @Test("An incident with lost writes is described before longer ones, and an open one before both")
   func chiefIncident() {
     var report = Report.failover
     var lossy = Incident.switchover
@@ -285,8 +285,8 @@ struct TerminalTests {
     #expect(report.incidentTableWithCauses(most: 3).rows.map(\.first) == ["1", "9", "10"])
     report.verdict = Verdict(on: report, Self.working)
     let text = terminal(report, options: TerminalOptions(width: 120, isBrief: true))
-    #expect(!text.prefix(120).contains("lost") && text.contains("\n  1  "))
-    #expect(text.contains("Incident 10: "))
+    #expect(!text.prefix(120).contains("lost") && text.contains("\n  10  "))
+    #expect(text.contains("Incident 1: "))
     report.incidents.append(.failover)
     #expect(report.mainIncidentIndex == 10)
   }

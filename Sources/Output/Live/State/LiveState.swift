@@ -80,7 +80,7 @@ public struct LiveState: Sendable {
 
   /// The index in the report of the incident that matters now; nil if the present trouble is part of none.
   var currentIndex: Int? {
-    guard let report, let main = report.mainIncidentIndex else { return nil }
+    guard let report, let main = report.currentIncidentIndex else { return nil }
     let hasOtherTrouble =
       report.verdict.status == .degraded || report.bearing == .problem && report.plan?.isEmpty == false
     return report.incidents[main].status == .resolved && hasOtherTrouble ? nil : main

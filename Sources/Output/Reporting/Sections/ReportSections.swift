@@ -1,4 +1,4 @@
-package import Model
+import Model
 import Remediation
 import State
 
@@ -27,34 +27,6 @@ extension Report {
     let total = incidents.compactMap(\.impact.secondsWithoutWrites).reduce(0, +)
     let isOpen = outages.contains(where: \.isLowerBound) || incidents.contains { $0.impact.failedWrites == nil }
     return total > 0 ? "In all, \(isOpen ? "at least " : "")\(durationText(total)) without writes. " : ""
-  }
-
-  /// The incident that is explained: the open one, else the newest that concerns the primary or its writes.
-  package var mainIncidentIndex: Int? {
-    // The title and the plan tell a lasting trouble, so it does not hide an outage of the last minutes.
-    let isFresh = incidents.contains { $0.risk == nil && ($0.endedAt.map { $0 + 300 >= input.lastAt ?? $0 } ?? true) }
-    return chosenIncident
-      ?? incidents.indices.reversed().filter { !isFresh || incidents[$0].risk == nil }.max {
-        incidents[$0].weight(as: shownStatus(of: incidents[$0]))
-          < incidents[$1].weight(as: shownStatus(of: incidents[$1]))
-      }
-  }
-
-  /// A change of the leader stays `degraded` if the old one's log is missing, but then no line shows it to be open.
-  func shownStatus(of incident: Incident) -> IncidentStatus {
-    guard incident.status == .degraded,
-      incident.hasNewLeader || incident.oldPrimary == nil && incident.kind == .failover
-    else { return incident.status }
-    guard let old = cluster.members.first(where: { $0.name == incident.oldPrimary }) else { return .resolved }
-    let hasLog = !findings.contains { $0.code == .missingSource && $0.member == old.name }
-    return hasLog || old.stateAtEnd != .unknown ? .degraded : .resolved
-  }
-
-  /// The explained incident first, then those that harmed data, then the others, each newest first.
-  var rankedIndices: [Int] {
-    let newest = incidents.indices.reversed()
-    return ([mainIncidentIndex].compactMap(\.self) + newest.filter { incidents[$0].impact.isDataHarmed } + newest)
-      .distinct
   }
 
   /// The incidents with their numbers in that order; only the chosen one if there is one.
@@ -173,13 +145,6 @@ extension Incident {
     let isExact = !impact.writeOutages.contains(where: \.isLowerBound)
     if !isExact, let most = impact.mostSecondsWithoutWrites, let bounds = boundsText(total, most) { return bounds }
     return total == 0 && !isExact ? "not known" : durationText(isExact ? total : nil, atLeast: total)
-  }
-
-  fileprivate func weight(as status: IncidentStatus) -> (Int, Int) {
-    (
-      status == .ongoing ? 2 : status == .degraded ? 1 : 0,
-      concernsClients && !isShortageOfStandby || concernsData ? 1 : 0
-    )
   }
 
   /// The title for a table that has a column for the length of the outage.

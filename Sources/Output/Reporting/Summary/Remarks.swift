@@ -18,7 +18,13 @@ struct Remarks {
   init(in report: Report, beside main: IncidentSummary?) {
     self.report = report
     lines = main?.lines ?? LineRows(report)
-    if main == nil || report.isPastBesideTrouble { addReasons() }
+    if main == nil || report.isPastBesideTrouble {
+      addReasons()
+    } else if let line = report.decidingLine(of: report.currentIncident), line.open == true, !lines.isTold(line),
+      report.decidingLine(of: main?.incident) == nil
+    {
+      rows += lines.rows(.also, line)
+    }
     for loss in report.findings where loss.code == .writesLost {
       rows.append(Answer(.loss, loss.summary, style: .critical))
     }
@@ -111,9 +117,13 @@ struct Remarks {
       !lines.isTold(line) && (line.severity != .info || isBlank && line.noise != true)
         && (!isAnswered || line.cause == true && line.open != false || line.advice == nil && line.severity == .critical)
     }
-    let inTimeline = Set((report.timelineOutsideIncidents ?? []).map(\.evidence))
+    let timeline: [TimelineEntry] = report.timelineOutsideIncidents ?? []
+    let inTimeline = Set(timeline.map(\.evidence))
+    let onScreen = Set(timeline.filter(\.tellsOfChange).suffix(Summary.mostLastRows).map(\.evidence))
     func isPast(_ line: Notable) -> Bool {
-      inTimeline.contains(line.evidence) && (line.open == false || line.severity == .info && line.open != true)
+      // If the title tells no trouble, the screen must have the warning that began it.
+      if isBlank, line.severity != .info, !onScreen.contains(line.evidence) { return false }
+      return inTimeline.contains(line.evidence) && (line.open == false || line.severity == .info && line.open != true)
     }
     let shown = (others.filter { !isPast($0) } + others.filter(isPast)).prefix(Self.most)
     for line in shown {
@@ -129,7 +139,9 @@ struct Remarks {
   private mutating func addGraveLines() {
     let repaired = report.steps.compactMap(\.member)
     let grave = report.notable.filter { line in
-      line.isGrave(besides: report.incidents) && !lines.isTold(line)
+      // Whoever pastes a few lines may be asking about the one that says why, although its trouble is over.
+      let isAsked: Bool = report.input.isPost && line.cause == true && line.open == false
+      return (isAsked || line.isGrave(besides: report.incidents)) && !lines.isTold(line)
         && (line.cause == true || !repaired.contains { $0 == line.member })
     }
     var meanings = Set([report.titleLine?.meaning, report.decidingLine(of: nil)?.meaning])

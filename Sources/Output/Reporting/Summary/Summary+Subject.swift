@@ -28,7 +28,7 @@ extension Summary {
 
   private var isStateMoreUrgent: Bool {
     guard report.chosenIncident == nil else { return false }
-    let isOutageUnexplained = report.verdict.status == .outage && main?.incident.status != .ongoing
+    let isOutageUnexplained = report.verdict.status == .outage && report.currentIncident?.status != .ongoing
     return report.verdict.asked != nil || report.isPastBesideTrouble || isOutageUnexplained
   }
 

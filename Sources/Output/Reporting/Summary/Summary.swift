@@ -38,7 +38,7 @@ struct Summary {
   static let maxBytes = 4_000
   /// So many urgent steps have room in that size.
   private static let sureSteps = 8
-  private static let mostLastRows = 5
+  static let mostLastRows = 5
 
   let report: Report
   /// The incident that is described; nil if there is none.
@@ -103,14 +103,14 @@ struct Summary {
   var title: String {
     if let main, !opensWithState { return main.title }
     let state = report.verdictParts
-    guard report.verdict.asked == nil, let open = main?.incident, open.isFailing(in: report),
+    guard report.verdict.asked == nil, let open = report.currentIncident, open.isFailing(in: report),
       open.impact.writeOutage.map({ $0.to == nil }) == true
     else {
       let isPast = report.bearing == .problem && main != nil && report.titleLine.map { $0.open != true } == true
       return (isPast ? "Logged earlier: " : "") + state.title
     }
-    return Answers.clients(of: open, in: report, besideTimeline: main?.moments.isEmpty == false)
-      + (state.service.map { " " + $0 } ?? "")
+    let hasTimeline: Bool = main?.incident.id == open.id && main?.moments.isEmpty == false
+    return Answers.clients(of: open, in: report, besideTimeline: hasTimeline) + (state.service.map { " " + $0 } ?? "")
   }
 
   /// What works by the answers of the cluster; nil if it was not asked.

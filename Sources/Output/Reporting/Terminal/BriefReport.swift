@@ -107,6 +107,9 @@ struct BriefReport {
 
   /// The day of the incident, or when and how often the title's line was logged.
   private var when: String {
+    if let open = report.currentIncident, open.status != .resolved, open.id != summary.main?.incident.id {
+      return open.startedAt.hasDay ? "\(dateText(open.startedAt)) \(zoneName)" : ""
+    }
     if let main = summary.main { return main.when }
     guard report.bearing != nil else { return "" }
     let count = report.titleLine?.count ?? 1
