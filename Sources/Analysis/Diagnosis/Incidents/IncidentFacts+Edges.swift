@@ -30,6 +30,7 @@ extension IncidentFacts {
 
   /// Whether only text without a time, such as a pasted table, shows that the last member is back.
   var isRestoredWithoutTime: Bool {
+    if draft.disturbances.contains(where: { $0.hasImpliedEnd && $0.window.to == end }) { return true }
     guard let back = milestones.redundancyRestoredAt else { return false }
     let lines = draft.lostMembers.compactMap { first(.following, of: $0, in: Window(from: back, to: back)) }
     return !lines.isEmpty && !lines.contains(where: tracks.coverage.hasTime)

@@ -73,7 +73,7 @@ struct MilestoneReader: ReadsObservations {
   private func writableAt(clientsBack: Instant?) -> Instant? {
     guard let change = draft.changes.last else {
       let isStandby = draft.endsAsStandby || conditions.isStandbyCluster(at: draft.start)
-      return isStandby ? nil : draft.all(.primaryInterruption).last?.window.to
+      return isStandby ? nil : draft.all(.primaryInterruption).last.flatMap { $0.hasImpliedEnd ? nil : $0.window.to }
     }
     let later = Window(from: change.acquiredAt - Slack.stamp, to: nil)
     let ready = changes.promotion(in: change)?.from

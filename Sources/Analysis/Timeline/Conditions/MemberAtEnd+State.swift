@@ -43,19 +43,21 @@ extension MemberAtEnd {
   /// Nil if the member's programs log elsewhere, and only the output of their start is here.
   private var ownLastLine: Occurrence? { tracks.isLogging(member) ? lastLine : nil }
 
-  /// When the member's own programs last logged, or a table listed it.
+  /// When the member's own programs last logged or answered, or a table listed it.
   private var lastHeardAt: Instant? {
     let row: Occurrence? = occurrences.last(.clusterMemberListed, member: member)
     let own: Occurrence? = ownLastLine
     // Lines without an event count, too, unless they may be those of another member or of a pooler.
     let isAlone: Bool = !log.directory.isMixed(member) && tracks.poolers.sharedSources.allSatisfy { $0 != own?.source }
     let anyLine: Instant? = own.flatMap { isAlone ? tracks.coverage.times(of: $0.source).last : nil }
-    return [row?.at, own?.at, anyLine].compactMap(\.self).max()
+    let answer: Instant? = isLeader ? term.flatMap(tracks.implications.lastAnswer) : nil
+    return [row?.at, own?.at, anyLine, answer].compactMap(\.self).max()
   }
 
   /// Whether the log ends before the member's next line is overdue.
   private var isHeardAtEnd: Bool {
     guard let lastHeardAt, !isToldToStop else { return false }
+    if let row = tracks.implications.rows[member], conditions.isRecent(row) { return true }
     // All members have the same log settings, as a rule.
     if let agent = tracks.agents[member], agent.isHeard, tracks.agents.values.contains(where: \.isRegular) {
       return log.lastAt <= lastHeardAt + agent.pace.overdue
@@ -93,6 +95,7 @@ extension MemberAtEnd {
     let lately = Window(from: log.lastAt - expiry, to: nil)
     let renewal = occurrences.last(.agentHeartbeat, .leaderAcquired, .leaderRenewed, member: member, in: lately)
     let isListed = row.map { $0.state == .running && $0.statedRole != .replica && lately.contains($0.at) } == true
+    if isListed, row == tracks.implications.leadersRow { return .renewed }
     let hasEnded = term.ended != nil && !isListed
     if hasEnded || tracks.isLockFree || changes.isUnreachableForOthers(term) { return .lost }
     let hasItsRole = term.isStandbyLeader || history?.finalState == .primary

@@ -16,7 +16,7 @@ extension MemberAtEnd {
     }
   }
 
-  /// The server's state by its row; `running` decides nothing, because a diverged member is listed so, too.
+  /// The server's state by its row; a replica's `running` decides nothing, because a diverged one is listed so, too.
   var listed: StateSpan<MemberEnd.Server>? {
     guard let row else { return nil }
     // patronictl lists the members right after a switchover, while Patroni restarts the old leader.
@@ -30,6 +30,7 @@ extension MemberAtEnd {
     }
     return switch row.state {
     case .streaming: StateSpan(.standby, .shown, since: row)
+    case .running where row == tracks.implications.leadersRow: StateSpan(.primary, .shown, since: row)
     case .startFailed, .restartFailed, .stopped, .crashed, .stopFailed: StateSpan(.down, .shown, since: row)
     default: nil
     }

@@ -9,7 +9,9 @@ extension Conditions {
     guard closedEntrance == nil else { return nil }
     if let writingClient { return writingClient }
     guard silences.overdueClient == nil, !isWithoutRoute else { return nil }
-    guard let primary = log.directory.members.first(where: isPrimaryAtWork) else { return followedPrimary }
+    guard let primary = log.directory.members.first(where: isPrimaryAtWork) else {
+      return followedPrimary ?? listedPrimary
+    }
     return log.occurrences.last(of: primary, where: \.isWrittenByMember).map {
       StateSpan(.work, .presumed(.links), since: $0)
     }
@@ -60,6 +62,13 @@ extension Conditions {
     }
     return log.lastAt.seconds(since: last.at) <= patience && !isCutOff && isAnswering
       && !silences.hasFallenSilent(member)
+  }
+
+  private var listedPrimary: StateSpan<Writes>? {
+    guard let row = tracks.implications.leadersRow, let leader = row.member, isRecent(row),
+      !tracks.commitsWait(on: leader)
+    else { return nil }
+    return StateSpan(.work, .presumed(.others), since: row)
   }
 
   /// A new primary has left recovery if a standby streams from it, or has read its new timeline.

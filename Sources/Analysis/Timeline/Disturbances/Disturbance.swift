@@ -49,6 +49,8 @@ public struct Disturbance: Hashable, Sendable {
   package internal(set) var number = 0
   /// Whether a shortage is on a member that was known not to lead.
   var isOnStandby = false
+  /// Whether only a later table shows that it was over, so that it may have ended long before its window does.
+  package internal(set) var hasImpliedEnd: Bool = false
 
   init(_ kind: Kind, of member: String? = nil, in window: Window, by evidence: [Occurrence?]) {
     self.kind = kind

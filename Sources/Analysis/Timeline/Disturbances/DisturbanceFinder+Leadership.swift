@@ -23,12 +23,26 @@ extension DisturbanceFinder {
       ($0.role == .agent && follower == nil) || ($0.role == .server && $0.event.isRecord)
     }
     let unseen = isSeen || failure != nil ? nil : change.acquiredAt
+    let implied: Instant? = failure == nil && unseen == nil ? impliedEnd(ofPromotionIn: change, before: writable) : nil
+    let end: Instant? = implied ?? writable ?? unseen
     return Disturbance(
       .leadershipChange(change),
       of: Unnamed.name(change.oldPrimary),
-      in: Window(from: change.faultAt, to: change.isStandby ? change.acquiredAt : writable ?? unseen),
+      in: Window(from: change.faultAt, to: change.isStandby ? change.acquiredAt : end),
       by: change.faultEvidence + [change.acquired]
     )
+  }
+
+  /// The earliest end of a promotion that only later lines prove; it has a length only if the server's lines show one.
+  private func impliedEnd(ofPromotionIn change: LeadershipChange, before opening: Instant?) -> Instant? {
+    let next: Instant? = leadership.terms.first(after: change.acquiredAt)?.from
+    guard let term = leadership.terms.last(upTo: change.acquiredAt), term.member == change.newPrimary,
+      let proof = tracks.implications.proofOfPromotion(in: term, until: next),
+      opening.map({ $0 > proof.at + tracks.timing.lateRound }) ?? true
+    else { return nil }
+    let slow = Window(from: change.acquiredAt + Slack.stamp, to: max(proof.at, change.acquiredAt + Slack.stamp))
+    return occurrences.last(.timelineSelected, .recoveryCompleted, member: change.newPrimary, in: slow)?.at
+      ?? change.acquiredAt
   }
 
   /// The leader's server stops being writable although leadership stays where it is.

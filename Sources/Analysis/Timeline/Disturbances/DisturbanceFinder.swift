@@ -24,11 +24,28 @@ struct DisturbanceFinder: ReadsConditions {
       + exhausted + poolerComplaints(besides: exhausted)
       + (bootstrapFailure.map { [$0] } ?? []) + clientOutages()
     let known: [Disturbance] = withStackStops(leaderless(besides: found) + found)
-    var all = (known + waitingCommits(besides: known)).filter { !isOfStartup($0) }.sorted {
+    var all = (known + waitingCommits(besides: known)).filter { !isOfStartup($0) }.map(endedByTable).sorted {
       ($0.start, $0.isTrigger ? 0 : 1) < ($1.start, $1.isTrigger ? 0 : 1)
     }
     for index in all.indices { all[index].number = index }
     return all
+  }
+
+  /// A table of a working cluster ends the trouble of its members, but not that of proxies, poolers or clients.
+  private func endedByTable(_ disturbance: Disturbance) -> Disturbance {
+    let isOfMembers: Bool =
+      switch disturbance.kind {
+      case .leadershipChange, .stackStop: true
+      case .primaryInterruption, .leaderWithoutStore, .replicaTrouble, .strayPrimary:
+        disturbance.member.map { tracks.implications.rows[$0] != nil } ?? true
+      default: false
+      }
+    guard isOfMembers, disturbance.window.to == nil, let row = tracks.implications.leadersRow,
+      row.at >= disturbance.start
+    else { return disturbance }
+    var ended: Disturbance = disturbance
+    (ended.window.to, ended.hasImpliedEnd) = (row.at, true)
+    return ended
   }
 
   /// Adds each stop of the whole stack, and moves losses dated only by a silence to that stop, to form one incident.

@@ -75,6 +75,7 @@ extension Observations {
   }
 
   private func doubtInOwnLog(of leader: String) -> EndState.UnprovenWrites? {
+    guard tracks.implications.rows[leader] == nil else { return nil }
     if silences.hasFallenSilent(leader), let last = tracks.agents[leader]?.signs.last {
       let lack = Sign.lockRead.fits(last) ? "not ended the round that it began at" : "logged nothing since"
       return .silence("\(tracks.agentName) on \(leader) has \(lack) \(last.at.timeOfDay)")

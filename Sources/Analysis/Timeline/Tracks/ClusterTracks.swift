@@ -8,6 +8,7 @@ public final class ClusterTracks: Sendable {
   /// In time order.
   let promotions: [Promotion]
   public let leadership: Leadership
+  let implications: Implications
   public let servers: [String: ServerHistory]
   public let agents: [String: AgentHistory]
   public let manager: ClusterManager
@@ -44,6 +45,7 @@ public final class ClusterTracks: Sendable {
     promotions = Promotion.all(in: occurrences, directory: directory)
     let witnesses = LeadWitnesses(occurrences, directory, proxies, timing, coverage.routine)
     leadership = Leadership(witnesses, promotions: promotions, from: log.firstAt)
+    implications = Implications(occurrences, leadership: leadership)
     agents = Self.each(directory) { AgentHistory(of: $0, in: occurrences, timing: timing, coverage: coverage) }
     servers = agents.reduce(into: [:]) { servers, entry in
       let (member, agent) = entry
@@ -64,7 +66,14 @@ public final class ClusterTracks: Sendable {
     poolers = PoolerHistory(occurrences, contents: contents, directory: directory)
     routes = RouteTracks(log, coverage: coverage, proxies: proxies, clients: clients, leadership: leadership)
     poolerPauses = PoolerPause.all(in: occurrences, sources: sources)
-    store = StoreHistory(occurrences, contents: contents, sources: sources, directory: directory, timing: timing)
+    store = StoreHistory(
+      occurrences,
+      contents: contents,
+      sources: sources,
+      directory: directory,
+      timing: timing,
+      implications
+    )
     let members = directory.members.filter { [leadership] in !leadership.outsiders.contains($0) }
     stackStops =
       manager != .patroni

@@ -51,7 +51,8 @@ extension ClusterTracks {
 
   /// Whether the last line about the lock shows it free, as `Lock owner: None; I am pg1` does; a primary may still run.
   public var isLockFree: Bool {
-    guard let last = lock.changes.last, last.state == .free, let line = last.latest else { return false }
+    guard let last = lock.changes.last, last.state == .free, let line = last.latest, implications.leadersRow == nil
+    else { return false }
     return line.reason != .lostRace && log.lastAt.seconds(since: line.at) <= timing.ttl
   }
 }

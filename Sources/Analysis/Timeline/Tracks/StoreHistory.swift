@@ -28,10 +28,11 @@ public struct StoreHistory: Sendable {
     contents: [SourceContent],
     sources: [Source],
     directory: MemberDirectory,
-    timing: Timing
+    timing: Timing,
+    _ implications: Implications
   ) {
     storeSources = Set(contents.indices.filter { !contents[$0].stores.isEmpty }.map { SourceID($0) })
-    let unreachable = Self.unreachableSpans(occurrences, timing)
+    let unreachable = Self.unreachableSpans(occurrences, timing, implications)
     self.unreachable = unreachable
     let lines = storeSources.isEmpty ? [] : occurrences.all.filter { $0.role == .dcs }
     let logs = Dictionary(grouping: lines) { sources[$0.source]?.name ?? "" }
@@ -150,7 +151,9 @@ public struct StoreHistory: Sendable {
   }
 
   /// Joins a member's failures into one span, which ends with the next line that shows a successful use of the DCS.
-  private static func unreachableSpans(_ occurrences: Occurrences, _ timing: Timing) -> [Unreachable] {
+  private static func unreachableSpans(_ occurrences: Occurrences, _ timing: Timing, _ implications: Implications)
+    -> [Unreachable]
+  {
     var spans: [Unreachable] = []
     var open: [String: Int] = [:]
     var holder: String?
@@ -182,8 +185,9 @@ public struct StoreHistory: Sendable {
         if occurrence.kind != .dcsReconnected { open[member] = nil }
       }
     }
-    for index in open.values
-    where !hasStoppedWarning(spans[index], occurrences, timing) && !hasSwitchedServer(spans[index], occurrences, timing)
+    for (member, index) in open
+    where implications.rows[member] == nil && !hasStoppedWarning(spans[index], occurrences, timing)
+      && !hasSwitchedServer(spans[index], occurrences, timing)
     {
       spans[index].window.to = nil
     }

@@ -23,12 +23,19 @@ struct TroubleEnds: ReadsSilences {
       guard let line else { return false }
       return line.at == latest ? line.arrival > lines.last?.arrival ?? -1 : line.at > latest
     }
-    let work = lastWork(of: answer.breaks ?? episode.component.role.part, in: episode)
+    let part: TroubleRule.Part = answer.breaks ?? episode.component.role.part
+    // The DCS works without one of its members, so a table ends only the trouble on the listed nodes.
+    let row: Occurrence? =
+      episode.component.role.isOnNode ? tracks.implications.row(showing: part, of: episode.key.member) : nil
+    let work: Occurrence? = row ?? lastWork(of: part, in: episode)
     let isWorking = follows(work) || (answer.breaks == .route && lines.last.map(hasProxyRun(after:)) == true)
     (episode.hasNoWorkSince, episode.pace) = (work == nil, pace(of: lines))
     // Each round of a loop shows some work before it fails; an unknown traceback beside such work comes from a script.
     let isLoop = tracks.goesOn(lines) && (answer.isKnown || lines[0].event.isRecord)
     if answer.rank == .harmless || follows(stated[[answer.rule?.id ?? "", episode.last.source]]) {
+      episode.isOpen = false
+    } else if answer.breaks != nil, answer.breaks != .server, follows(row) {
+      // A server that turns some clients away is listed as running, too.
       episode.isOpen = false
     } else if lines.last?.kind == .replicationConnectFailed, !tracks.coverage.isComplete(since: latest) {
       // A standby that still failed to connect would have logged it again.

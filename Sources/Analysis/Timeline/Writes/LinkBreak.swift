@@ -23,7 +23,7 @@ struct BreakFinder: ReadsConditions {
   /// In time order.
   func breaks(in disturbances: [Disturbance]) -> [LinkBreak] {
     let waits: [CommitWait] = commitWaits
-    let ofDisturbances = disturbances.flatMap { disturbance in
+    let ofDisturbances = disturbances.filter { !$0.hasImpliedEnd }.flatMap { disturbance in
       (breaks(in: disturbance) + breaks(in: disturbance, by: waits)).map { found in
         var found = found
         found.disturbance = disturbance.number

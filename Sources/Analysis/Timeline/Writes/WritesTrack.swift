@@ -46,6 +46,9 @@ package struct WritesTrack: Sendable, ReadsConditions {
     settleClientWithoutEnd()
     if outages.last.map({ $0.window.to != nil }) ?? true { unexplained += openOutages.tracks.failuresOfSingleWriters }
     last = outages.last.flatMap(openOutages.state(during:)) ?? openOutages.conditions.signOfWrites
+    // A table shows that trouble is over, but not that there was none.
+    let hadTrouble: Bool = !disturbances.isEmpty || !openOutages.tracks.promotions.isEmpty
+    if !hadTrouble, last?.state == .work, last?.began?.kind == .clusterMemberListed { last = nil }
     for (index, outage) in outages.enumerated() {
       for part in outage.breaks { lastOutage[part.disturbance] = index }
     }
