@@ -129,12 +129,16 @@ extension LeadWitnesses {
   ///
   /// A candidate asks every member whose key is in the DCS, so that member was alive when the lock was last renewed.
   private func lostPeer(in race: Occurrence?, wonBy winner: String) -> String? {
-    guard let race, let peer = directory.members.filter({ $0 != winner && $0 != race.member }).only else { return nil }
+    guard let race, race.member != winner,
+      let peer = directory.members.filter({ $0 != winner && $0 != race.member }).only
+    else { return nil }
     let round = Window(from: race.at, to: race.at + LeadWitnesses.race)
-    let isLost: Bool = occurrences.of(.candidatePeerUnreachable, member: race.member, in: round).contains {
-      $0[.member].flatMap(directory.canonical) == peer
-    }
-    return isLost ? peer : nil
+    let asked: [Occurrence] =
+      occurrences.of(.candidatePeerAnswered, .candidatePeerUnreachable, member: race.member, in: round)
+    let answered: [String] = asked.filter { $0.statedRole == .replica }.compactMap { $0[.member] }
+    let silent: [String] = asked.filter { $0.kind == .candidatePeerUnreachable }.compactMap { $0[.member] }
+    let hadWinnerFollowed: Bool = answered.compactMap(directory.canonical).contains(winner)
+    return hadWinnerFollowed && silent.compactMap(directory.canonical).contains(peer) ? peer : nil
   }
 
   /// Patroni also queries the other members when it receives a request for a switchover.
