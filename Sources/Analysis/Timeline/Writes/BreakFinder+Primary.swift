@@ -38,7 +38,14 @@ extension BreakFinder {
     guard disturbance.isShownOnlyByFreeLock else {
       let found = disturbance.evidence.first
       let certainAt = min(found?.at ?? window.from, window.to ?? log.lastAt)
-      return serverBreak(of: disturbance.member, in: window, by: found, certainAt: certainAt)
+      var loss: LinkBreak = serverBreak(of: disturbance.member, in: window, by: found, certainAt: certainAt)
+      // A former primary that streams has found another one, which may have taken over at once.
+      if let member = disturbance.member, let back = window.to, tracks.hasStartedStream(on: member, in: window),
+        !log.directory.members.contains(where: { $0 != member && log.isHeard($0) })
+      {
+        loss.doubt = max(loss.doubt, back.seconds(since: loss.window.from))
+      }
+      return loss
     }
     // A primary goes on without the lock while its agent stands still, or the cluster is paused.
     let end = window.to ?? log.lastAt
