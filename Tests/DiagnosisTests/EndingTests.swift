@@ -72,6 +72,16 @@ struct EndingTests {
     #expect(try ![.healthy, .recovered].contains(day.report().verdict.status))
   }
 
+  @Test("A table that still lists a lost leader ends nothing", arguments: [false, true])
+  func deadLeader(hasExit: Bool) throws {
+    var day = Day(hasClient: false)
+    if hasExit { day.lines.append("pg1 exited with code 137") }
+    day.second += 5
+    day.server("pg2", "FATAL:  could not receive data from WAL stream: server closed the connection unexpectedly")
+    day.list(leader: "pg1", timeline: 1)
+    #expect(try day.report().verdict.status != .recovered)
+  }
+
   @Test("Only a stream on the new timeline proves a promotion", arguments: [1, 2])
   func stream(timeline: Int) throws {
     var day = Day(hasClient: false)

@@ -36,6 +36,16 @@ struct Implications: Sendable {
       let lastLine = occurrences.all.last(where: { $0.member != nil && $0.role != .operation }),
       lastLine.index < leadersRow.index
     else { return false }
+    // The DCS lists a dead leader as running until its key expires, so a line must show it alive after its loss.
+    let stops: [EventKind] = [.runtimeExited, .agentStopping, .serverShutdownRequested, .serverShutDown]
+    let since = Window(from: term.from, to: nil)
+    let losses: [Occurrence] =
+      occurrences.of(stops, member: term.member, in: since)
+      + occurrences.of(.replicationBroken, .replicationConnectFailed, in: since).filter { $0.member != term.member }
+    let own: Occurrence? = occurrences.last(of: term.member) { $0.isWrittenByMember && !stops.contains($0.kind) }
+    let followed: Occurrence? = occurrences.last(.replicationStreaming, .timelineOfLeader)
+    let lastAlive: Int = max(own?.index ?? -1, followed?.index ?? -1)
+    guard losses.allSatisfy({ $0.index < lastAlive }) else { return false }
     // A leader that has stepped down begins another timeline when it leads again.
     let demotion: Occurrence? = term.ended.flatMap { $0.role == .agent ? $0 : nil }
     return occurrences.of(namingTimelines).allSatisfy { line in
